@@ -8,12 +8,11 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.extended
-
 ROOT = Path(__file__).resolve().parents[2]
 PARTS = {"gateway", "intake", "dispatch", "governance", "notify", "registry", "relay", "rabbitmq", "postgres"}
 
 
+@pytest.mark.extended
 def test_the_smoke_bench_closes_every_loop_and_gives_its_figures() -> None:
     ran = subprocess.run(
         [sys.executable, "-W", "ignore", "-m", "tools.bench", "--smoke", "--json"],
@@ -32,6 +31,7 @@ def test_the_smoke_bench_closes_every_loop_and_gives_its_figures() -> None:
     assert figures["loops_per_s"] > 0
 
 
+@pytest.mark.extended
 def test_the_history_bench_imports_every_case_and_changes_no_published_figure() -> None:
     command = [sys.executable, "-W", "ignore", "-m", "tools.bench", "--history", "--cases", "500", "--json"]
     ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=1200)
@@ -40,8 +40,9 @@ def test_the_history_bench_imports_every_case_and_changes_no_published_figure() 
     assert (figures["imported"], figures["figures_unchanged"]) == (500, True)
 
 
+@pytest.mark.release
 def test_the_bench_of_an_old_cell_runs_every_timer_erasure_and_screen_and_a_backup() -> None:
-    """So few reports say nothing about their cost, so that goal alone may be missed."""
+    """So few reports say nothing about their cost, so that goal alone may be missed. Erasures are timed."""
     sizes = ["--cases", "2000", "--young", "500", "--reports", "4"]
     command = [sys.executable, "-W", "ignore", "-m", "tools.bench.aged", *sizes]
     ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False, timeout=2400)

@@ -32,7 +32,7 @@ from tools.bench import steps
 from tools.bench.participants import DEPARTMENT, sign_in_participants
 from tools.bench.votes import Committee, make_ballot, sign_in_voters
 
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.release
 
 SETTINGS = {"QIAOTOU_MAP_CREDIT": "the survey bureau", "QIAOTOU_MAP_KEY": "the-secret-key-of-the-map"}
 

@@ -16,7 +16,7 @@ import pytest
 from ops.cell import REPOSITORY
 from ops.program import find_processes
 
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.release
 
 # The machine's own servers, which nobody may touch.
 OTHERS = ("/etc/rabbitmq", "/var/lib/rabbitmq", "/etc/postgresql", "/usr/sbin/policy-rc.d")

@@ -27,7 +27,7 @@ from tests.support import clock
 from tests.support.cells import own_cell
 from tests.support.servers import connect
 
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.release
 
 RELEASE = "2aa103c"
 # The last database to be migrated, so the others have changed by then.

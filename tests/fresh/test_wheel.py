@@ -15,7 +15,7 @@ from ops.cell import REPOSITORY
 from tests.support.installed import Installation, empty_installation, output_of
 from tests.support.one_case import take_to_the_archive
 
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.release
 
 PRODUCT = (
     "chassis",
