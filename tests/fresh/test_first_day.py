@@ -193,6 +193,7 @@ def go_round(new: NewDistrict, links: dict[str, str]) -> str:
         clerk.get_by_role("dialog").get_by_role("combobox").fill(typed)
         clerk.get_by_role("option", name=typed).first.click()
     press(clerk, "登记并上报")
+    expect(clerk.locator("#matter")).to_contain_text("已上报，编号")
     number = re.search(r"\d{6}-[\d-]+", clerk.get_by_text("已上报，编号").inner_text()).group()
 
     officer = join(new, links["chu"])
