@@ -36,8 +36,8 @@ ACCOUNTS, REFERENCE, DEPARTMENTS, RECOVERY = (
 )
 # Each command, and a test that runs it.
 RUN_BY = {
-    "settings list": "tests/fresh/test_moved_cell.py",
-    "settings set": "tests/fresh/test_moved_cell.py",
+    "settings list": "tests/fresh/test_stopped_cell.py",
+    "settings set": "tests/fresh/test_stopped_cell.py",
     "init": FIRST_WEEK,
     "district": "tests/integration/reorganisation/test_district_command.py",
     "up": FIRST_WEEK,
