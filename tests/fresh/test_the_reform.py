@@ -15,6 +15,7 @@ from demo.district.before_reform import LEADERS, NEW
 from gateway.openapi import describe_all_routes
 from services.registry.demo import derive_account_id
 from tests.e2e.desk import check, open_desk
+from tests.e2e.district import eventually
 from tests.support import reform
 
 pytestmark = pytest.mark.extended
@@ -52,7 +53,7 @@ def merger(drafted):
 @pytest.fixture(scope="module")
 def secrets_kept(merger):
     """A payment to a shop, one to a person, and a member's offer that the secretary has taken up."""
-    payment = {"amount_fen": 300_00, "fund": "work", "document": "记字第1号"}
+    payment = {"amount_fen": 300_00, "fund": "work", "to_person": False, "document": "记字第1号"}
     merger.post(COMMITTEE, "/funds/payments", payment | {"purpose": "活动室换灯", "payee": SHOP})
     gift = {"purpose": f"慰问{PAYEE}", "payee": PAYEE, "to_person": True}
     merger.post(COMMITTEE, "/funds/payments", payment | gift)
@@ -123,6 +124,15 @@ def list_public_pages(merger):
     return {f"{merger.cell.base}/public{path}": text for path, text in shown.items()}
 
 
+def read_page_with(text, address):
+    """Return a public page once it shows a text. The gateway keeps a page that was read for a while."""
+
+    def shows(page):
+        return text in re.sub(r"<[^>]*>", "", page.partition("<main")[2].partition("</main>")[0])
+
+    return eventually(lambda: requests.get(address, timeout=60).text, shows)
+
+
 def test_a_dispatcher_carries_the_plan_out_and_the_heir_takes_over(browser, drafted):
     base, path = drafted.cell.base, f"{PAGE}#{drafted.reform.path[1:]}"
     with open_desk(browser, base, "dispatcher", path) as page:
@@ -151,9 +161,7 @@ def test_every_service_ends_in_the_new_order_once(merger):
 @pytest.mark.parametrize("language", ["zh", "en"])
 def test_the_public_site_shows_the_chart_and_the_money(merger, language):
     for address, text in list_public_pages(merger).items():
-        page = requests.get(f"{address}lang={language}", timeout=60).text
-        assert text in re.sub(r"<[^>]*>", "", page.partition("<main")[2].partition("</main>")[0]), address
-        assert PAYEE not in page
+        assert PAYEE not in read_page_with(text, f"{address}lang={language}")
 
 
 @pytest.mark.usefixtures("secrets_kept")
