@@ -1,4 +1,4 @@
-"""Every text and choice that the API takes in the loop of a case is typed and found by a browser test."""
+"""Every text and choice that the API takes in the loop of a case is followed to its reader by a test."""
 
 from collections.abc import Iterator
 from typing import Any
