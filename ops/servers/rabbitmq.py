@@ -9,6 +9,7 @@ from collections.abc import Callable
 from functools import cached_property
 from hashlib import sha256
 from pathlib import Path
+from typing import NamedTuple
 
 from contracts import naming, topology
 from ops import definitions
@@ -56,13 +57,19 @@ _ADVANCED = REPOSITORY / "deploy" / "rabbitmq" / "advanced.config"
 _PLUGINS = ("rabbitmq_consistent_hash_exchange", "rabbitmq_prometheus")
 
 
+class _Programs(NamedTuple):
+    """RabbitMQ's start script, and the PATH on which it finds Erlang."""
+
+    script: Path
+    search_path: str
+
+
 class RabbitNode:
     """The broker of one cell."""
 
     def __init__(self, cell: Cell, departments: tuple[str, ...], *, plugins: tuple[str, ...] = ()) -> None:
         # For commands that run with another PATH than the start did, as a nightly backup may.
         self._last_start = cell.run / "rabbitmq-programs.json"
-        self._script, self._search_path = self._find_programs()
         self._cell = cell
         self._departments = departments
         self._plugins = (*_PLUGINS, *plugins)
@@ -70,19 +77,20 @@ class RabbitNode:
         self._home = system_user.choose_server_folder(cell, self._user) / "rabbitmq"
         self.name = cell.file.node
 
-    def _find_programs(self) -> tuple[Path, str]:
-        """Return the start script, and the PATH on which it finds Erlang. Raises: OperatorError."""
+    @cached_property
+    def _programs(self) -> _Programs:
+        """The installed programs, which a command that only reads never needs. Raises: OperatorError."""
         if script := find_server_script():
-            return script, os.environ.get("PATH", os.defpath)
+            return _Programs(script, os.environ.get("PATH", os.defpath))
         if self._last_start.exists():
             last, search_path = json.loads(self._last_start.read_text())
             if Path(last).exists():
-                return Path(last), search_path
+                return _Programs(Path(last), search_path)
         raise OperatorError("RabbitMQ is not installed, or its rabbitmq-server is not on the PATH.")
 
     @cached_property
     def _version(self) -> str:
-        return read_version(self._script)
+        return read_version(self._programs.script)
 
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell."""
@@ -105,7 +113,7 @@ class RabbitNode:
             )
         quorum_paths.relocate(self._home, self._build_environment()["HOME"])
         unfinished = self._last_start.with_suffix(".unfinished")
-        unfinished.write_text(json.dumps([str(self._script), self._search_path]))
+        unfinished.write_text(json.dumps([str(self._programs.script), self._programs.search_path]))
         unfinished.replace(self._last_start)
         self._write(".erlang.cookie", self._cell.secret("erlang cookie"), mode=0o400)
         plugins, configuration = f"[{','.join(self._plugins)}].\n", self._format_configuration()
@@ -117,7 +125,7 @@ class RabbitNode:
         advanced = _ADVANCED.read_text("utf-8")
         self._write("advanced.config", advanced)
         self._write("preload", erlang.PRELOAD)
-        node = self._build_program("rabbitmq", str(self._script))
+        node = self._build_program("rabbitmq", str(self._programs.script))
         node.environment["ERL_AFLAGS"] = "-eval file:eval(preload)"
         written = f"{plugins}{configuration}{advanced}"
         node.environment[CONFIGURATION_VARIABLE] = sha256(written.encode()).hexdigest()
@@ -190,13 +198,13 @@ class RabbitNode:
 
     def _run_ctl(self, arguments: tuple[str, ...], timeout_s: float) -> subprocess.CompletedProcess[str]:
         return subprocess.run(  # type: ignore[no-any-return]
-            [self._script.parent / "rabbitmqctl", "-q", *arguments],
+            [self._programs.script.parent / "rabbitmqctl", "-q", *arguments],
             capture_output=True,
             text=True,
             check=False,
             timeout=timeout_s,
             cwd=self._home,
-            env=get_base_environment() | self._build_environment() | {"PATH": self._search_path},
+            env=get_base_environment() | self._build_environment() | {"PATH": self._programs.search_path},
             **build_user_arguments(self._user),  # type: ignore[call-overload]
         )
 

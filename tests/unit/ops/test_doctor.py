@@ -43,8 +43,10 @@ def test_the_disk_is_that_of_the_cell_and_of_its_servers_data(
 
 @pytest.mark.parametrize("command", ["doctor", "status"])
 def test_an_old_backup_is_named_in_the_words_of_the_page_in_both_languages(
-    tmp_path: Path, command: str
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, command: str
 ) -> None:
+    """Also on a machine without RabbitMQ."""
+    monkeypatch.setattr("ops.servers.rabbitmq.find_server_script", lambda: None)
     cell = Cell(tmp_path / "cell")
     cell.backup_record.write_text((datetime.now(UTC) - timedelta(days=3)).isoformat())
     said = CliRunner().invoke(cli.main, [command, "--cell", str(cell.folder)]).output
