@@ -37,7 +37,20 @@ def test_no_query_waits_until_it_is_compiled_or_other_processes_have_started(dat
 
 
 def test_making_the_databases_again_changes_nothing(databases: Databases) -> None:
+    catalogues = (
+        "SELECT * FROM pg_roles ORDER BY oid",
+        "SELECT * FROM pg_auth_members ORDER BY roleid, member",
+        "SELECT * FROM pg_db_role_setting ORDER BY setrole",
+        "SELECT oid, datname, datdba, datacl FROM pg_database ORDER BY oid",
+    )
+
+    def describe():
+        with databases.connect() as connection:
+            return [connection.execute(query).fetchall() for query in catalogues]
+
+    before = describe()
     databases.create()
+    assert describe() == before
     psycopg.connect(databases.url("intake")).close()
 
 

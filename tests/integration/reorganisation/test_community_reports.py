@@ -88,12 +88,17 @@ def test_posted_figures_stay_for_fifteen_whole_days_even_if_the_texts_are_withdr
 
 def test_the_heir_withdraws_the_texts_of_a_community_that_has_ended(town):
     key = uuid4()
-    town.does(
-        COMMITTEE, PostCommunityReport, report_id=key, code="east", year=2012, texts=(), content=CONTENT
-    )
+    written = {"texts": texts(money="张三"), "content": CONTENT}
+    town.does(COMMITTEE, PostCommunityReport, report_id=key, code="east", year=2012, **written)
     town.reorganise(plan(ended={"east": "west"}))
+
+    def public_text():
+        return town.ask(ListCommunityReports(community="east")).items[0].content.sections[0].text
+
+    assert public_text() == "张三"
     heir = replace(town.who("committee-west"), scope={"community": "west", INHERITED: "east"})
     town.does(heir, WithdrawReportTexts, report_id=key, reason="写了姓名")
+    assert public_text() == ""
 
 
 def test_the_heirs_report_counts_the_work_and_the_money_of_its_predecessor(town, monkeypatch):

@@ -99,12 +99,19 @@ class Life(RuleBasedStateMachine):
 
     @rule()
     def the_limit_is_watched(self) -> None:
-        wait = self.wait
-        card = None if wait is None else find_due_card(wait, self.clock)
-        if wait is not None and card is not None:
+        """A late case gets the red card, one near its limit the yellow one, and none gets a card twice."""
+        if (wait := self.wait) is None:
+            return
+        deserved = Card.YELLOW if self.clock >= wait.yellow_at else None
+        if self.clock > wait.due_at:
+            deserved = Card.RED
+        card = find_due_card(wait, self.clock)
+        assert card == (None if deserved is wait.card else deserved)
+        if card is not None:
             self.take(remind(self.case, wait, card, now=self.clock))
+            assert (self.case.state, self.entries[-1].step) == (wait.state, Step.REMIND)
+            assert self.entries[-1].detail["card"] == card
             self.wait = msgspec.structs.replace(wait, card=card)
-            assert find_due_card(self.wait, self.clock) is None
 
     def a_photo(self) -> str:
         self.photos += 1
