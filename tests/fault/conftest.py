@@ -1,4 +1,4 @@
-"""Dispatch and the relay with their own broker and database, for tests of misbehaving departments."""
+"""What faults are injected into: a whole cell, or dispatch alone for misbehaving departments."""
 
 import os
 import sys
@@ -16,13 +16,28 @@ from ops.program import CELL_VARIABLE, Program, RunningProgram
 from ops.servers.databases import Databases
 from ops.servers.rabbitmq import RabbitNode
 from tests.integration.dispatch.district import define
+from tests.support.cells import fault_target
 from tests.support.departments import DispatchService
+from tests.support.gateway_reports import Reporter
 from tests.support.servers import purge
+from tools.fault.target import Target
 
 _MODULES = {
     "dispatch": ("chassis.run", "services.dispatch.service:DispatchService"),
     "relay": ("chassis.relay",),
 }
+
+
+@pytest.fixture(scope="session")
+def target() -> Iterator[Target]:
+    """A cell with proxies on its links. Each test heals the faults that it injects."""
+    with fault_target("faults") as made:
+        yield made
+
+
+@pytest.fixture(scope="module")
+def reporter(target: Target) -> Reporter:
+    return Reporter(target)
 
 
 @pytest.fixture(scope="module")

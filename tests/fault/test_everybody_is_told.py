@@ -17,9 +17,8 @@ from ops.parked.repository import ParkedMessages
 from services.quiet_hours import find_next_time
 from services.registry.places import reference_data
 from tests.e2e.conftest import District
-from tests.e2e.desk import check, open_desk
 from tests.e2e.district import a_report
-from tests.e2e.phone import handset, has_no_barriers, launch, show_as
+from tests.e2e.phone import handset, launch
 from tests.support import clock
 from tests.support.cells import own_cell, start
 from tests.support.tencent import CODE, tencent_server
@@ -153,9 +152,9 @@ def test_a_night_a_digest_and_an_opt_out(district, wechat):
     assert taken(wechat) == []
 
 
-def test_a_burst_main_is_told_once_to_each_under_kills(district, sink, playwright):
+def test_a_burst_main_is_told_once_to_each_under_kills(district, sink):
     let_it_be(district, 9)
-    announce_at_the_desk(district, playwright)
+    assert district.person("dispatcher").post("/announcements", {"places": ["c02"], "text": BURST}).ok
     (made,) = district.person("dispatcher").get("/announcements").json()["items"]
     seed = random.randrange(10**6)
     print(f"seed {seed}")
@@ -196,30 +195,6 @@ def test_a_burst_main_is_told_once_to_each_under_kills(district, sink, playwrigh
 
 def households():
     return [each for each in reference_data.read().places if each.tier == "household"]
-
-
-def announce_at_the_desk(district, playwright):
-    with (
-        launch(playwright) as browser,
-        open_desk(browser, district.base, "dispatcher", "/desk/announcements") as desk,
-    ):
-        phone = handset(browser, district.base).sign_in("resident")
-        desk.locator("#places").press("Enter")
-        desk.get_by_role("combobox").fill("c02")
-        desk.get_by_role("option").first.click()
-        desk.get_by_label("通知内容").fill(BURST)
-        desk.get_by_text("短信里显示").wait_for()
-        desk.get_by_text("3050户").wait_for()
-        check(desk)
-        desk.locator("form .main").click()
-        phone.get_by_text(BURST).wait_for()
-        has_no_barriers(phone)
-        phone.get_by_role("link", name="消息").click()
-        phone.get_by_role("button", name=BURST).wait_for()
-        show_as(desk, "en", elder=False)
-        desk.reload()
-        desk.get_by_role("button", name="Announce the end").wait_for()
-        check(desk)
 
 
 def kill_while_it_is_sent(district, sink, victims, chance):

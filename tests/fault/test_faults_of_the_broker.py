@@ -11,7 +11,7 @@ from collections.abc import Iterator
 import pytest
 
 from ops.runtime.status import list_components
-from tests.support.cells import RunningCell, fault_target
+from tests.support.cells import RunningCell
 from tests.support.gateway_reports import (
     CREATED,
     EVERY_THREAD,
@@ -32,12 +32,6 @@ pytestmark = pytest.mark.extended
 STOPPED_S = 60.0
 # A refusal comes at once, so without a pause there would be thousands to repeat afterwards.
 PAUSE_S = 3.0
-
-
-@pytest.fixture(scope="module")
-def reporter() -> Iterator[Reporter]:
-    with fault_target("broker") as target:
-        yield Reporter(target)
 
 
 @pytest.fixture(autouse=True)

@@ -12,7 +12,6 @@ from contextlib import contextmanager
 import psycopg
 import pytest
 
-from tests.support.cells import fault_target
 from tests.support.gateway_reports import (
     CREATED,
     EVERY_THREAD,
@@ -29,12 +28,6 @@ pytestmark = pytest.mark.extended
 
 BACK_WITHIN_S = 30.0
 WAITS_FOR_THE_LOG = "SELECT FROM pg_locks WHERE NOT granted AND relation = 'command_log'::regclass"
-
-
-@pytest.fixture(scope="module")
-def reporter() -> Iterator[Reporter]:
-    with fault_target("matrix") as target:
-        yield Reporter(target)
 
 
 @pytest.fixture(scope="module")

@@ -1,7 +1,6 @@
 """Each fault is injected into an idle cell and healed; afterwards the cell works as before."""
 
 import time
-from collections.abc import Iterator
 
 import psycopg
 import pytest
@@ -11,7 +10,7 @@ from ops.ports import LOOPBACK
 from ops.runtime.department_settings import read_settings
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
-from tests.support.cells import RunningCell, fault_target
+from tests.support.cells import RunningCell
 from tools.bench.loop import Loops
 from tools.bench.participants import DEPARTMENT, sign_in_participants
 from tools.fault.faults.departments import list_department_faults
@@ -47,12 +46,6 @@ ADD_WAITING = (
     "INSERT INTO inbox_waiting (source, aggregate, sequence, event_id, body) "
     "VALUES ('intake', 'nobody', 2, gen_random_uuid(), '')"
 )
-
-
-@pytest.fixture(scope="module")
-def target() -> Iterator[Target]:
-    with fault_target("injected") as target:
-        yield target
 
 
 def inject_and_heal(target: Target, fault: Fault) -> Measurements:
