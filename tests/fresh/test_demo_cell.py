@@ -9,7 +9,7 @@ from contracts.vocabulary import Role
 from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.support.cells import own_cell, runner
-from tests.support.crawler import EXPECTED, Crawler
+from tests.support.crawler import EXPECTED, Crawler, Look
 
 
 @pytest.fixture(scope="module")
@@ -79,8 +79,19 @@ def test_the_tour_is_offered_and_the_departments_answer(demo):
     assert any(f"demo.auto_replies {demo.cell.folder}" in each for each in commands)
 
 
-def test_no_page_of_any_role_is_empty_broken_or_inaccessible(demo, browser):
-    found = {(role, page): faults for role, page, faults in Crawler(browser, demo.base).visits()}
+@pytest.mark.parametrize(
+    "look",
+    [
+        pytest.param(Look(), id="as usual"),
+        pytest.param(
+            Look(desk_width=768, language="en", elder=True, night=True),
+            id="in English and large letters, at night, on a tablet",
+            marks=pytest.mark.extended,
+        ),
+    ],
+)
+def test_no_page_of_any_role_is_empty_broken_or_inaccessible(demo, browser, look):
+    found = {(role, page): faults for role, page, faults in Crawler(browser, demo.base, look).visits()}
     assert {where: faults for where, faults in found.items() if faults} == EXPECTED
     assert {role for role, _ in found} == set(Role)
     far_from_home = {

@@ -30,8 +30,7 @@ EXPECTED = {
 _ON_PHONES = ("resident", "grid_worker")
 # Each role has a different page at these addresses.
 _HOMES = ("/", "/desk")
-_DESK_WIDTH = 1366
-_DESK_HEIGHTS = {1366: 768, 1440: 900}
+_DESK_HEIGHTS = {768: 1024, 1366: 768, 1440: 900}
 _ID = re.compile(r"[0-9a-f-]{16,}|\bc\d\d[\w-]*")
 _UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 # What the gateway serves besides the client.
@@ -69,14 +68,21 @@ class Visit(NamedTuple):
     faults: list[str]
 
 
-class Crawler:
-    """Visits a demo's pages. Without a `width`, each role has its usual device."""
+class Look(NamedTuple):
+    """How pages are shown. Without a `width`, staff have `desk_width` and the others a phone."""
 
-    def __init__(
-        self, browser: Browser, base: str, *, width: int = 0, language: str = "zh", shots: Path | None = None
-    ) -> None:
-        self._browser, self._base = browser, base
-        self._width, self._language, self._shots = width, language, shots
+    width: int = 0
+    desk_width: int = 1366
+    language: str = "zh"
+    elder: bool = False
+    night: bool = False
+
+
+class Crawler:
+    """Visits a demo's pages."""
+
+    def __init__(self, browser: Browser, base: str, look: Look, *, shots: Path | None = None) -> None:
+        self._browser, self._base, self._look, self._shots = browser, base, look, shots
         self._checked_by_axe: set[str] = set()
 
     def visits(self, *roles: str) -> Iterator[Visit]:
@@ -89,10 +95,14 @@ class Crawler:
                 yield from self._visits_of(role, login)
 
     def _visits_of(self, role: str, login: str) -> Iterator[Visit]:
-        width = self._width or (SIZE["width"] if role in _ON_PHONES else _DESK_WIDTH)
+        look = self._look
+        width = look.width or (SIZE["width"] if role in _ON_PHONES else look.desk_width)
         size = {"width": width, "height": _DESK_HEIGHTS.get(width, SIZE["height"])}
-        script = f"localStorage.language = '{self._language}'; {_NO_WORKER}"
-        with handset(self._browser, self._base, script=script, viewport=size) as device:
+        script = f"localStorage.language = '{look.language}'; {_NO_WORKER}"
+        if look.elder:
+            script += "; localStorage.elder = '1'"
+        colours = "dark" if look.night else "light"
+        with handset(self._browser, self._base, script=script, viewport=size, color_scheme=colours) as device:
             window = _Window(device, login)
             for name in window.pages():
                 faults = window.take_faults()
@@ -103,7 +113,7 @@ class Crawler:
                     except AssertionError as violations:
                         faults.append(str(violations))
                 if self._shots:
-                    words = f"{role} {name.replace('#', '_')} {size['width']} {self._language}"
+                    words = f"{role} {name.replace('#', '_')} {size['width']} {look.language}"
                     file = "-".join(re.findall(r"\w+", words))
                     window.page.screenshot(path=self._shots / f"{file}.png", full_page=True)
                 yield Visit(role, name, faults)
@@ -214,11 +224,14 @@ def main() -> int:
     parser.add_argument("roles", nargs="*", help="such as grid_worker; all by default")
     parser.add_argument("--width", type=int, default=0, help="in pixels; by default 360 or 1366, by role")
     parser.add_argument("--language", choices=("zh", "en"), default="zh")
+    parser.add_argument("--elder", action="store_true", help="in 长辈模式, with large letters")
+    parser.add_argument("--night", action="store_true", help="in the night colours")
     parser.add_argument("--shots", type=Path, help="a folder for a screenshot of each page")
     given, faults = parser.parse_args(), 0
     with sync_playwright() as playwright, launch(playwright) as browser:
         base = given.address.rstrip("/")
-        crawler = Crawler(browser, base, width=given.width, language=given.language, shots=given.shots)
+        look = Look(width=given.width, language=given.language, elder=given.elder, night=given.night)
+        crawler = Crawler(browser, base, look, shots=given.shots)
         for visit in crawler.visits(*given.roles):
             sys.stdout.write("\n    ".join([f"{visit.role} {visit.page}", *visit.faults]) + "\n")
             faults += visit.faults != EXPECTED.get((visit.role, visit.page), [])
