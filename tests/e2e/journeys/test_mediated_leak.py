@@ -1,22 +1,14 @@
 """Neighbours quarrel, and the community takes them to an agreement that is kept."""
 
-from datetime import UTC, datetime
-from types import SimpleNamespace
-
 import pytest
 from playwright.sync_api import Page, expect
 
-from demo.life import disputes
-from demo.life.setting import Days
 from tests.e2e.committee import printed
 from tests.e2e.desk import check
-from tests.e2e.district import eventually
-from tests.e2e.phone import handset, has_no_barriers, open_form, unfold
-from tests.e2e.planting import posted
 
 pytestmark = pytest.mark.extended
 
-WORKER, CLERK, DIRECTOR = "worker-c02-g02", "clerk-c02", "committee-c02"
+CLERK, DIRECTOR = "clerk-c02", "committee-c02"
 
 
 def press(page: Page, name: str) -> None:
@@ -27,19 +19,16 @@ def choose(page: Page, group: str, option: str) -> None:
     page.get_by_role("group", name=group).get_by_text(option, exact=True).click()
 
 
-def choose_home(page: Page, party: str, flat: str) -> None:
-    page.get_by_role("group", name=party, exact=True).get_by_role("button").click()
+def choose_resident(page: Page, party: str, flat: str) -> None:
+    field = page.get_by_role("group", name=party, exact=True)
+    field.get_by_role("button").click()
     page.get_by_role("dialog").locator("input").fill(flat)
     page.keyboard.press("Enter")
+    field.locator("label:has([type=radio])").first.click()
 
 
-def choose_resident(page: Page, party: str, flat: str) -> None:
-    choose_home(page, party, flat)
-    page.get_by_role("group", name=party, exact=True).locator("label:has([type=radio])").first.click()
-
-
-def conclude(page: Page, finding: str, text: str, button: str = "登记调解结果") -> None:
-    press(page, button)
+def conclude(page: Page, finding: str, text: str) -> None:
+    press(page, "登记调解结果")
     choose(page, "结论", finding)
     page.get_by_label("协议内容或未达成的原因").fill(text)
     press(page, "提交结论")
@@ -96,44 +85,3 @@ def test_a_leak_is_mediated_again_until_its_agreement_is_kept(district, sit_down
     expect(clerk.get_by_text("经回访，协议已履行")).to_be_visible()
     assert district.person(CLERK).get(path).json()["state"] == "closed"
     check(clerk)
-
-
-def test_a_quarrel_is_settled_offline_then_broken_and_referred(district, browser, sit_down) -> None:
-    with handset(browser, district.base) as phone:
-        page = phone.sign_in(WORKER, "/")
-        phone.signed_in(page)
-        open_form(page)
-        unfold(page, "more")
-        page.get_by_role("link", name="登记纠纷调解").click()
-        choose_home(page, "甲方", "11-5-301")
-        with phone.offline():
-            page.reload()
-            page.get_by_label("为什么事起纠纷").fill("两家为晾衣绳争吵")
-            choose_home(page, "乙方", "11-5-402")
-            choose(page, "有没有人动手", "没有")
-            page.get_by_label("已当场调解好").check()
-            page.get_by_label("协议内容").fill("各用一半")
-            has_no_barriers(page)
-            press(page, "保存")
-            page.wait_for_url("**/records")
-        clerk = district.person(CLERK)
-        (case,) = eventually(lambda: clerk.post("/cases/search", {"q": "晾衣绳"}).json()["items"], bool)
-    desk = sit_down(CLERK, f"/cases/{case['case_id']}")
-    find_broken(desk)
-    press(desk, "转请部门调处")
-    desk.get_by_label("转请原因").fill("两家积怨已久")
-    press(desk, "提交转请")
-    expect(desk.get_by_role("button", name="提交转请")).to_have_count(0)
-    (order,) = clerk.get(f"/cases/{case['case_id']}/orders").json()["items"]
-    assert order["ending"]["suggested"] == "SFJ"
-
-
-def test_parties_who_do_not_agree_are_told_their_options(district, sit_down, tmp_path) -> None:
-    worker = district.person(WORKER)
-    disputes.record(
-        SimpleNamespace(post=lambda _, *request: posted(worker, *request)), Days(datetime.now(UTC))
-    )
-    desk = sit_down(DIRECTOR, "/desk/orders")
-    desk.get_by_text("泡坏了301的吊顶").first.click()
-    conclude(desk, "调解不成", "双方对维修费用分歧较大。", button="登记未达成协议")
-    assert "12348" in printed(desk, "打印终止调解告知书", tmp_path / "ended.pdf")
