@@ -222,7 +222,7 @@ def go_round(new: NewDistrict, links: dict[str, str]) -> str:
     archivist = join(new, links["wu.shili"])
     archivist.locator(".queue li").get_by_role("checkbox").check()
     archivist.once("dialog", lambda question: question.accept())
-    archivist.keyboard.press("a")
+    archivist.locator("button.main:visible", has_text="归档").first.click()
     archivist.get_by_text("已归档1件").wait_for()
     return number
 
