@@ -3,6 +3,7 @@
 import re
 import time
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -11,6 +12,7 @@ import requests
 from deploy.grafana import closed_loop
 from deploy.panels import DISK_DAYS_LEFT
 from ops.cell import PROCESSES
+from tests.component.gateway.cell import Cell
 from tests.e2e.district import CLERK, WORKER, a_report, eventually
 from tests.support.prometheus import Prometheus, promtool
 
@@ -104,6 +106,20 @@ def test_a_choice_of_one_community_leaves_out_the_others(prometheus: Prometheus)
     (expression,) = (each for each in closed_loop.expressions() if "by (community)" in each)
     chosen = prometheus.query(expression.replace("$community", "c01"))
     assert {each["metric"]["community"] for each in chosen} == {"c01"}
+
+
+def test_the_operations_page_draws_the_cases_that_were_closed(prometheus: Prometheus, tmp_path: Path) -> None:
+    gateway = Cell(tmp_path, prometheus_url=prometheus.url())
+    token = gateway.token("operator")
+
+    def read_closed() -> list[float | None]:
+        answer = gateway.get("/operations/graphs", token=token).get_json()
+        assert answer["state"] == "ok"
+        (throughput,) = (each for each in answer["graphs"] if each["code"] == "throughput")
+        return [value for line in throughput["lines"] if line["code"] == "closed" for value in line["values"]]
+
+    # An hour ago nothing was measured.
+    assert eventually(read_closed, any)[0] is None
 
 
 def test_all_six_steps_were_counted(prometheus: Prometheus) -> None:

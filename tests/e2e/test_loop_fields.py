@@ -17,7 +17,7 @@ OTHER_OPERATIONS = {
     *("find_cases", "find_nearby_cases", "search_orders", "table_page"),
     # Typed and found again in `tests/e2e/test_mediation.py`.
     *("open_mediation", "record_mediation_meeting", "conclude_case", "follow_up_case"),
-    "propose_erasure",  # typed and confirmed in `tests/e2e/test_erasure.py`
+    "propose_erasure",  # sent and confirmed in `tests/e2e/test_erasure.py`
     *("answer_outcome", "share_result"),  # typed and read in `tests/e2e/test_last_word.py`
     # Typed and found again in the stories of `steering.py`.
     *("add_order_note", "assign_order", "report_progress", "supervise_order"),

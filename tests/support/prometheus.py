@@ -58,6 +58,10 @@ class Prometheus:
             self._process.wait()
         self._log.close()
 
+    def url(self) -> str:
+        """Return the address of its HTTP API."""
+        return f"http://{self._address}"
+
     def wait_for_targets(self, number: int, *, within_s: float = 120) -> None:
         """Wait until this number of processes is up."""
         until = time.monotonic() + within_s

@@ -7,7 +7,8 @@ from playwright.sync_api import Page, expect
 
 from tests.e2e.desk import check, open_desk
 from tests.e2e.district import eventually
-from tests.e2e.phone import handset, read_storage
+from tests.e2e.phone import handset
+from tests.e2e.phone_storage import stored_text
 from tests.e2e.planting import new_name, new_phone, posted
 from tests.support.browsers import press_shortcut
 
@@ -57,7 +58,7 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
         check(page)
         page.context.set_offline(False)
         page.get_by_text("房屋空置 · 待确认").wait_for()
-        assert elder not in read_storage(page)
+        assert elder not in stored_text(page)
         eventually(
             lambda: clerk.get("/messages?everything=true").text, lambda text: "update.submitted" in text
         )
