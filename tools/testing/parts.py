@@ -73,7 +73,7 @@ PARTS = (
     Part("installation", Size.RELEASE, ("installation/*",), needs=_SECOND_SYSTEM),
     Part("network", Size.RELEASE, ("network/*",), needs=_NAMESPACES),
     Part("containers", Size.RELEASE, ("containers/*",), needs=_ENGINE),
-    Part("drills", Size.RELEASE, ("drills/*", "fault/*", "fresh/*")),
+    Part("drills", Size.RELEASE, ("drills/*", "fault/*", "fresh/*", "integration/*")),
 )
 
 
