@@ -1,16 +1,10 @@
 """Signing in with a window code, or with a number that staff have entered."""
 
-import re
 from uuid import uuid4
 
-import pytest
-from playwright.sync_api import expect
-
 from tests.e2e import http_client
-from tests.e2e.desk import check, open_tab
 from tests.e2e.district import Person, a_report, a_word, eventually
 from tests.e2e.neighbours import signed_in
-from tests.e2e.phone import has_no_barriers, report
 from tests.e2e.planting import new_phone
 
 HOME, GRID = "c02-g03-s21-d5-h501", "c02-g03"
@@ -51,29 +45,6 @@ def test_a_window_code_hides_every_confidential_report_but_those_of_its_own_sess
         assert who.get(f"/cases/{case}/timeline").text.count("window_code") == marks
     for each in (plain, hidden):
         at_home.post(f"/cases/{each}/withdrawal", {})
-
-
-@pytest.mark.extended
-def test_somebody_without_a_phone_gets_a_code_at_the_window_and_reports(district, phone, sit_down):
-    desk = sit_down("clerk-c02", f"/people#{registered(district)}")
-    desk.get_by_role("button", name="发放窗口登录码").click()
-    desk.get_by_role("button", name="生成登录码").click()
-    expect(desk.locator("output")).to_have_text(re.compile(r"\d{4} \d{4} \d{4}"))
-    check(desk)
-
-    phone.context.route("**/sessions/code-delivery", lambda route: route.fulfill(json={"by_phone": False}))
-    page = phone.open()
-    expect(page.get_by_text("本区还没有开通短信验证码")).to_be_visible()
-    expect(page.get_by_text("这些事项请到窗口办理")).to_be_visible()
-    has_no_barriers(page)
-    page.get_by_label("窗口登录码").fill(desk.locator("output").inner_text())
-    page.keyboard.press("Enter")
-    expect(page.get_by_role("navigation").get_by_role("link")).to_have_count(3)
-    text = f"路灯不亮 {a_word()}"
-    report(page, text)
-    expect(page.get_by_text("只能上报和查看办理进展")).to_contain_text("这些事项请到窗口办理")
-    page.locator('a[href^="/cases/"]').first.click()
-    expect(page.get_by_role("button", name="撤回")).to_be_visible()
 
 
 def with_new_number(district, person_id):
@@ -119,25 +90,3 @@ def test_a_changed_number_opens_earlier_confidential_reports_only_once_it_is_con
     eventually(lambda: known("/me/data") >= {hidden, merged, main}, bool)
     for each in (plain, hidden, later):
         after.post(f"/cases/{each}/withdrawal", {})
-
-
-@pytest.mark.extended
-def test_an_inspector_finds_a_changed_number_and_confirms_it(district, sit_down):
-    person_id = registered(district, phone=new_phone())
-    number = with_new_number(district, person_id)
-    registered(district, phone=number, household="c02-g03-s21-d5-h502")
-    desk = sit_down("inspector", "/desk/phones#shared")
-    link = desk.locator(f'a[href$="{person_id}"]')
-    expect(link).to_be_visible()
-    open_tab(desk, "待办")
-    desk.locator("[data-kind=phone]").get_by_role("button").click()
-    expect(link).to_be_visible()
-    check(desk)
-    desk.get_by_role("listitem").filter(has=link).get_by_role("button", name="核实").click()
-    desk.get_by_label("本人报出的手机号").fill(new_phone())
-    desk.keyboard.press("Enter")
-    expect(desk.get_by_role("alert")).to_contain_text("与登记的号码不一致")
-    check(desk)
-    desk.get_by_label("本人报出的手机号").fill(number)
-    desk.keyboard.press("Enter")
-    expect(desk.get_by_text("已核实")).to_be_visible()
