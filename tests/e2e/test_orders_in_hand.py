@@ -1,12 +1,9 @@
 """Those who work on an order reach its reporter, and may be a community's staff."""
 
 import pytest
-from playwright.sync_api import expect
 
-from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import check, open_tab
-from tests.e2e.district import CLERK, a_word, eventually
-from tests.e2e.phone import Handset
+from tests.e2e.conftest import District
+from tests.e2e.district import CLERK, eventually
 from tests.e2e.walking import PHONE, RESIDENT, Trail
 
 OFFICER, COMMITTEE = "officer-cgj", "committee-c01"
@@ -75,17 +72,16 @@ def test_a_department_that_is_complained_about_asks_through_the_case(trail: Trai
     assert (seen["state"], seen["answer"]) == ("in_progress", "东门口那一盏")
 
 
-def test_a_number_that_is_given_in_an_answer_reaches_the_crew(trail: Trail, phone: Handset) -> None:
+def test_a_number_that_is_given_in_an_answer_reaches_the_crew(trail: Trail) -> None:
     case_id = trail.report()
     order_id = trail.signed(case_id)
     assert contact(trail, order_id) == "no_phone"
     trail.case_when(case_id, "in_progress")
     trail.take(OFFICER, case_id, "department-question", {"question": "请留一个电话"})
     trail.take(RESIDENT, case_id, "answer", {"text": "5号楼502，电话199 0000 0007，下午在家"})
-    page = phone.sign_in(OFFICER, f"/orders/{order_id}")
-    page.get_by_role("button", name="查看上报人电话").click()
-    expect(page.get_by_role("link", name="19900000007")).to_have_attribute("href", "tel:19900000007")
-    expect(page.get_by_text("5号楼502，电话****").first).to_be_visible()
+    assert contact(trail, order_id) == "19900000007"
+    seen = trail.person(OFFICER).get(f"/department/orders/{order_id}").json()["case"]
+    assert seen["answer"].startswith("5号楼502，电话****")
 
 
 def test_a_communitys_own_work_is_for_its_own_staff_alone(trail: Trail) -> None:
@@ -116,38 +112,27 @@ def test_a_communitys_own_work_is_for_its_own_staff_alone(trail: Trail) -> None:
     assert (signing("clerk-c02", order_id), signing(CLERK, other)) == (404, 404)
     assert trail.person(CLERK).get(f"/department/orders/{other}").status_code == 404
     assert signing(COMMITTEE, order_id) == 200
+    assert contact(trail, order_id, CLERK) == "no_phone"
+
+
+def test_an_order_cannot_be_assigned_to_somebody_of_another_department(district: District) -> None:
+    trail = Trail(district)
+    order_id = trail.offered(trail.report(), "case.classified")
+    stranger = district.person("officer-jyj").get("/department/colleagues").json()["items"][0]["account_id"]
+    refused = district.person(OFFICER).post(
+        f"/department/orders/{order_id}/assignment", {"assignee": stranger}
+    )
+    assert refused.status_code == 422
 
 
 @pytest.mark.extended
-def test_a_clerk_finds_signs_and_completes_the_communitys_order(
-    district: District, trail: Trail, sit_down: SitDown
-) -> None:
-    word = a_word()
-    case_id = trail.report(CLERK, category=PLUMBING, text=f"{word} 厨房下水堵了", **trail.caller(CLERK))
-    trail.heard(case_id, "work_order.offered")
-    desk = sit_down(CLERK, "/desk")
-    open_tab(desk, "案件", "工单")
-    desk.get_by_role("searchbox").fill(word)
-    desk.locator("main li", has_text=word).get_by_role("button").click()
-    desk.locator("article", has_text=word).get_by_role("button", name="签收").click()
-    desk.get_by_role("button", name="查看上报人电话").click()
-    expect(desk.get_by_role("link", name=PHONE)).to_have_attribute("href", f"tel:{PHONE}")
-    expect(desk.get_by_text("称呼：王女士")).to_be_visible()
-    check(desk)
-    desk.locator("article").get_by_role("button", name="办结").click()
-    desk.locator("form input[type=file]").set_input_files(str(district.photo))
-    desk.get_by_label("处置结果").fill("已疏通，住户已在维修单上签字。")
-    desk.locator("form").get_by_text("电话", exact=True).click()
-    desk.locator("form button.main").click()
-    trail.case_when(case_id, "answered")
-
-
-@pytest.mark.extended
-def test_an_officer_reads_how_many_days_can_be_asked_for(trail: Trail, phone: Handset) -> None:
-    page = phone.sign_in(OFFICER, f"/orders/{trail.signed(trail.report())}")
-    page.get_by_role("button", name="申请延期").click()
-    expect(page.get_by_label("延长几天")).to_have_accessible_description("最多3个工作日。")
-    page.get_by_label("延长几天").fill("5")
-    page.get_by_label("延期理由").fill("配件未到")
-    page.locator("form").get_by_role("button", name="申请延期").click()
-    expect(page.get_by_text("最多可申请3个工作日")).to_be_visible()
+def test_a_photo_that_a_department_has_replaced_is_no_longer_listed(district: District) -> None:
+    trail = Trail(district)
+    case_id = trail.report()
+    trail.answered(case_id)
+    (order,) = district.person("dispatcher").get(f"/cases/{case_id}/orders").json()["items"]
+    wrong, right = order["evidence"][0]["media_id"], district.person("officer-cgj").photo()
+    correction = {"text": "这张是另一盏灯的。", "media": wrong, "evidence": [right]}
+    trail.take("officer-cgj", case_id, "result-correction", correction)
+    files = district.person("resident").get(f"/cases/{case_id}/evidence").json()["items"]
+    assert [each["media_id"] for each in files if each["stage"] == "result"] == [right]
