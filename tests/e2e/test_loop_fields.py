@@ -15,26 +15,26 @@ OTHER_OPERATIONS = {
     "write_entry_of_case",  # the diary, which is not for those who handle the case
     # Searches, which keep nothing.
     *("find_cases", "find_nearby_cases", "search_orders", "table_page"),
-    # Typed and found again in `tests/e2e/test_mediation.py`.
+    # Typed and found again in `journeys/test_mediated_leak.py`.
     *("open_mediation", "record_mediation_meeting", "conclude_case", "follow_up_case"),
     "propose_erasure",  # sent and confirmed in `tests/e2e/test_erasure.py`
-    *("answer_outcome", "share_result"),  # typed and read in `tests/e2e/test_last_word.py`
-    # Typed and found again in the stories of `steering.py`.
+    *("answer_outcome", "share_result"),  # typed in `web/tests/casePage.test.ts`
+    # Typed in `web/tests/casePage.test.ts`.
     *("add_order_note", "assign_order", "report_progress", "supervise_order"),
     # Typed in `web/tests/deskPages.test.ts`.
     *("report_centre_progress", "supervise_case"),
-    # Typed and found in `test_petitions_and_plans.py`.
+    # Typed in `web/tests/proceedingForms.test.ts`.
     *("accept_petition", "name_petition_leader", "link_petition", "request_petition_review"),
-    "answer_help_request",  # typed and read in `tests/e2e/test_incident_help.py`
-    "state_danger",  # answered and read in `tests/e2e/test_danger_to_life.py`
+    "answer_help_request",  # typed and read in `journeys/test_water_cut.py`
+    "state_danger",  # answered in `web/tests/dangers.test.ts`
     "rule_on_result_time",  # typed in `web/tests/doubtfulResult.test.ts`
 }
 # Not entered by anybody: how a program names what it has handed in before.
 OTHER_FIELDS = {"result_id", "result_sha256", "statement_id", "statement_sha256"}
-OTHER_FIELDS |= {"planned", "public_reason"}  # typed and found in `test_petitions_and_plans.py`
-OTHER_FIELDS |= {"needs_help"}  # ticked and found in `test_incident_help.py`
-OTHER_FIELDS |= {"still_affected"}  # chosen and found in `test_story_incident_ending.py`
-OTHER_FIELDS |= {"heard"}  # accepted and corrected in `test_transcripts_at_the_desk.py`
+OTHER_FIELDS |= {"planned", "public_reason"}  # typed in `web/tests/casePage.test.ts`
+OTHER_FIELDS |= {"needs_help"}  # ticked and found in `journeys/test_water_cut.py`
+OTHER_FIELDS |= {"still_affected"}  # chosen and found in `journeys/test_water_cut.py`
+OTHER_FIELDS |= {"heard"}  # accepted and corrected in `web/tests/transcripts.test.ts`
 OTHER_FIELDS |= {"incident"}  # set by a button; nobody types it
 OTHER_FIELDS |= {"elsewhere"}  # it only keeps the home from standing in for a place
 OTHER_FIELDS |= {"separate"}  # people say in their words what is different
