@@ -6,12 +6,14 @@ from pathlib import Path
 from uuid import UUID
 
 import pytest
+from click.testing import CliRunner
 from playwright.sync_api import Browser, Page
 from qiaotou_department import Contact, steps
 from qiaotou_department.department import Department
 from qiaotou_department.settings import Settings
 
 from ops.cell import Cell
+from ops.cli import main
 from tests.e2e.desk import open_desk
 from tests.e2e.district import Document, Person, a_photo, eventually, new_session
 from tests.e2e.phone import Handset, handset
@@ -26,20 +28,21 @@ class District(RunningCell):
     def __init__(self, cell: Cell, folder: Path) -> None:
         super().__init__(cell)
         self._people: dict[str, Person] = {}
-        self.own_codes: dict[str, str] = {}
         self._document = Document()
         self.photo = folder / "after.jpg"
         self.photo.write_bytes(a_photo("yellow"))
-
-    def code_of(self, standard: str) -> str:
-        """Return this district's code for one of the standard categories."""
-        return self.own_codes.get(standard, standard)
 
     def person(self, login: str) -> Person:
         """Return somebody who is signed in, once for the whole run."""
         if login not in self._people:
             self._people[login] = Person(self.base, new_session(self.base, login), self._document)
         return self._people[login]
+
+    def issue_open311_key(self, program: str) -> str:
+        """Give a program a key, as an operator does."""
+        printed = CliRunner().invoke(main, ["open311", "--cell", str(self.cell.folder), "issue", program])
+        assert printed.exit_code == 0, printed.output
+        return printed.output.strip()
 
     def handle(self, code: str, case_id: str) -> None:
         """Have a department sign and complete its order for a case."""

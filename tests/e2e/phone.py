@@ -19,7 +19,6 @@ from ops.servers.debian import CHROMIUM, HEADLESS_SHELL
 from tests.e2e.district import PASSWORD, Person, eventually, new_session
 
 SIZE = {"width": 360, "height": 780}
-TABLET = {"width": 768, "height": 1024}
 PLACE = {"longitude": 113.57, "latitude": 37.87}
 WAIT_MS = 60_000
 # The client tells a phone from a computer, whose desk locks, by the browser's name.

@@ -99,7 +99,7 @@ class PrivateMatters(Scene):
         return case_id
 
     def _classify(self, case_id: str, category: str) -> None:
-        body = {"category": self.district.code_of(category), "lead": LEAD}
+        body = {"category": category, "lead": LEAD}
         posted(self._centre, f"{self._note(case_id)}/classification", body)
 
     def _add_words(self, case_id: str, said: dict[str, Any]) -> None:
@@ -118,9 +118,7 @@ class PrivateMatters(Scene):
 
     def _plant_unread_reports(self) -> None:
         unclassified = self._private_report("unclassified", "不给她买水果就不给我报修。", AT_CENTRE)
-        named = self._private_report(
-            "names a post", "路灯不亮，网格员来看过。", AT_CENTRE, category=self.district.code_of(CATEGORY)
-        )
+        named = self._private_report("names a post", "路灯不亮，网格员来看过。", AT_CENTRE, category=CATEGORY)
         for case in (unclassified, named):
             self._cleanup.callback(self._reporter.post, f"/cases/{case['case_id']}/withdrawal", {})
 
@@ -173,7 +171,7 @@ class PrivateMatters(Scene):
         repair = self._repair()
         self._split(repair, "split before its first case became private")
         correction = {
-            "category": self.district.code_of(PETITION),
+            "category": PETITION,
             "lead": LEAD,
             "reason": "核实后属于信访事项。",
         }
@@ -218,7 +216,7 @@ class PrivateMatters(Scene):
         parties = [self.id_of("reporter"), self.id_of("flatmate")]
         text = self._word("mediation: words", AT_CENTRE | {"window code", Role.CLERK, Role.COMMITTEE})
         dispute = {
-            "category": self.district.code_of("0602"),
+            "category": "0602",
             "text": f"{text}，两家为噪音争吵。",
             "parties": parties,
             "violence": False,
@@ -239,7 +237,7 @@ class PrivateMatters(Scene):
         """Its page lists the area's reports and dangers. It ends, or other tests' reports would join it."""
         terms = {
             "title": "换热站故障停暖",
-            "category": self.district.code_of(HEATING),
+            "category": HEATING,
             "lead": LEAD,
             "places": [GRID],
         }
@@ -252,7 +250,7 @@ class PrivateMatters(Scene):
 
         joining = a_report(
             grid=GRID,
-            category=self.district.code_of(HEATING),
+            category=HEATING,
             text="家里暖气不热。",
             incident=incident,
             separate=False,

@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 
 from tests.e2e.conftest import District
 from tests.e2e.district import a_word, eventually
+from tests.e2e.operations import OPERATIONS
 from tests.e2e.walking import DISPATCHER, Trail
-from tests.unit.web.operations import OPERATIONS
 
 _SHOWN = json.loads((Path(__file__).parents[1] / "support" / "shown_words.json").read_text("utf-8"))
 

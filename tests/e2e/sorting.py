@@ -5,13 +5,12 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from itertools import cycle, islice
 from pathlib import Path
-from uuid import uuid4
 
 from playwright.sync_api import Locator, Page
 
 from demo.plans import matters
 from tests.e2e.conftest import District
-from tests.e2e.district import PASSWORD, a_report
+from tests.e2e.district import a_report
 
 GRIDS = ("c05-g01", "c05-g02", "c06-g01", "c06-g02")
 
@@ -43,17 +42,6 @@ def open_report(page: Page, case_id: str = "") -> Locator:
     return page.locator(f".report-pane[data-case='{case_id}']" if case_id else ".report-pane").locator(
         "article.case"
     )
-
-
-def a_colleague(district: District, role: str, **place: str) -> str:
-    """Invite somebody to do the same work; return the login."""
-    operator, login = district.person("operator"), f"{role}-{uuid4().hex[:8]}"
-    appointments = [{"roles": [role], **place}]
-    asked = {"login": login, "display_name": "刘桂兰", "appointments": appointments}
-    link = operator.post("/accounts", asked).json()["invitation"]["link"]
-    accepted = operator.post("/invitations/accept", {"token": link.partition("#")[2], "password": PASSWORD})
-    assert accepted.ok, accepted.text
-    return login
 
 
 def choose(page: Page, case_id: str) -> None:

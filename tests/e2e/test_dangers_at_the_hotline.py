@@ -11,7 +11,6 @@ import requests
 from contracts.intake.guessed_place import GUESSED
 from tests.e2e.conftest import District
 from tests.e2e.district import CLERK
-from tests.e2e.test_open311 import key_of
 from tests.e2e.walking import Trail
 from tools.bench.generated.tickets import make_workbook
 
@@ -172,7 +171,11 @@ def test_a_danger_that_a_program_cannot_place_gets_a_provisional_grid(
     report = {"address": "粮站后面", "channel": "hotline", "occurred_at": datetime.now(UTC).isoformat()}
     assert desks.hotline.post("/cases", report | {"text": LAMP}).json()["code"] == "place_unclear"
     assert desks.hotline.post("/cases", report | {"text": FIRE}).status_code == 201
-    form = {"api_key": key_of(district, "city-app"), "description": FIRE, "address_string": "粮站后面"}
+    form = {
+        "api_key": district.issue_open311_key("city-app"),
+        "description": FIRE,
+        "address_string": "粮站后面",
+    }
     for _ in range(2):
         assert requests.post(
             f"{district.base}/open311/v2/requests.json", form | {"phone": "1"}, timeout=60

@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from typing import Any
 
+from tests.e2e.operations import API, OPERATIONS, Operation
 from tests.e2e.relaying import Move
 from tests.e2e.relays import RELAYS
-from tests.unit.web.operations import API, OPERATIONS, Operation
 from tools.generate import forms
 
 LOOP = ("/cases", "/orders", "/department/orders", "/conference/meetings/{meeting_id}/items")

@@ -5,10 +5,8 @@ from functools import partial
 from pathlib import Path
 
 from civicbot import Endpoint, Open311Client
-from click.testing import CliRunner
 from georeport import GeoReport
 
-from ops.cli import main
 from tests.e2e.conftest import District
 from tests.e2e.district import eventually
 
@@ -19,18 +17,17 @@ WORDS = "路灯不亮 <b>& 夜间</b> 行走不便, 请尽快维修。"
 PAGE = Path(__file__).parents[2] / "docs/integrator/open311.md"
 
 
-def key_of(district: District, program: str) -> str:
-    printed = CliRunner().invoke(main, ["open311", "--cell", str(district.cell.folder), "issue", program])
-    assert printed.exit_code == 0, printed.output
-    return printed.output.strip()
-
-
 def test_programs_that_exist_already_read_and_report(district: District) -> None:
     """PyPI's georeport reads; it cannot report, so civicbot does."""
     base = f"{district.base}/open311/v2"
     city = Endpoint(id="qiaotou", name="Qiaotou", base_url=base, write=True)
     program = Open311Client(city)
-    report = {"dry_run": False, "confirm": "SEND", "api_key": key_of(district, "city-app"), **A_PLACE}
+    report = {
+        "dry_run": False,
+        "confirm": "SEND",
+        "api_key": district.issue_open311_key("city-app"),
+        **A_PLACE,
+    }
     report |= {"description": WORDS, "first_name": "Ming", "last_name": "Wang", "phone": "13900139000"}
     made, again = (program.create_request("0202", validate_remote=True, **report).response for _ in "12")
     assert made == again

@@ -22,7 +22,7 @@ from ops.cli import main
 from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, eventually
-from tests.e2e.neighbours import seeded
+from tests.e2e.neighbours import code_of, seeded
 from tests.unit.registry.neighbours import an_id_number
 
 HOME, NEXT_DOOR = "c02-g03-s21-d5-h502", "c02-g03-s21-d5-h501"
@@ -33,12 +33,6 @@ SISTERS = an_id_number(date(2016, 5, 17), 914)
 PHONE, NAME, ADDRESS = "12087654321", "欧阳植入", "植入街77号院3排"
 PLANTED = (NUMBER, PHONE, NAME, ADDRESS, BROTHERS, SISTERS)
 REASON = "电话回访, 核实漏水情况"
-
-
-def code_of(district: District, request_id: str) -> str:
-    lines = (district.cell.run / "codes.jsonl").read_text().splitlines()
-    (code,) = (said["code"] for said in map(json.loads, lines) if said["request_id"] == request_id)
-    return str(code)
 
 
 def sign_in(district: District, phone: str) -> dict[str, Any]:

@@ -81,7 +81,7 @@ class Procedures(PrivateMatters):
         posted(
             centre,
             f"{path}/classification",
-            {"category": self.district.code_of(CATEGORIES[restriction.procedure]), "lead": LEAD},
+            {"category": CATEGORIES[restriction.procedure], "lead": LEAD},
         )
         order_id, files = self.complete(centre, case["case_id"], result)
         self.ids["case_id"].append(case["case_id"])
@@ -167,9 +167,7 @@ def test_open311_tells_nobody_the_place_or_the_kind_of_a_danger_to_a_person(scen
         answer = http_client.get(f"{scene.district.base}/open311/v2/requests/{case['number']}.json")
         assert answer.ok
         assert not [
-            each
-            for each in (COMMUNITY, "网格", scene.district.code_of("0590"), "暴力", RESCUER)
-            if each in str(answer.json())
+            each for each in (COMMUNITY, "网格", "0590", "暴力", RESCUER) if each in str(answer.json())
         ]
 
 

@@ -6,6 +6,7 @@ import psutil
 import pytest
 
 from contracts.vocabulary import Role
+from services.registry.demo import RESIDENT, WORKER
 from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.support.cells import own_cell, runner
@@ -34,6 +35,21 @@ def test_everybody_has_cases_and_the_clock_is_right(demo):
         assert len(answer.json()["items"]) > (0 if person["login"] == "officer-skwy" else 5), person
         behind = datetime.now(UTC) - datetime.fromisoformat(answer.headers["Qiaotou-Time"])
         assert abs(behind) < timedelta(minutes=1)
+
+
+def test_every_kind_of_sample_is_there(demo):
+    lists = {
+        RESIDENT: ("/me/votes", "/announcements/public", "/incidents/public"),
+        WORKER: ("/desks/checks", "/round/errands"),
+        "hotline": ("/desks/todos",),
+        "inspector": ("/recurring-problems",),
+        "operator": ("/history/imports",),
+    }
+    assert [path for login, paths in lists.items() for path in paths if not items(demo, login, path)] == []
+    assert not any(each["provisional"] for each in items(demo, "dispatcher", "/cases?limit=100"))
+    departments = items(demo, "officer-skwy", "/reference/departments")
+    assert [each["code"] for each in departments if each.get("is_local")] == ["SKWY"]
+    assert demo.person("operator").get("/setup").json()["ticked"]
 
 
 def test_the_cockpit_shows_a_district(demo):

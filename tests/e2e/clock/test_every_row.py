@@ -7,13 +7,10 @@ import pytest
 
 from services.dispatch.work_order import lifecycle as orders
 from services.intake.case import lifecycle as cases
-from tests.e2e import walks_cases, walks_incidents, walks_orders, walks_tickets, walks_time
 from tests.e2e.walking import WALKS, Row, Trail, Walk
 from tests.support import clock
 
 pytestmark = pytest.mark.slow
-
-PLACES = (walks_cases, walks_incidents, walks_orders, walks_tickets, walks_time)
 
 
 def rows_of(table: Any) -> set[Row]:

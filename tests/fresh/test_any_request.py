@@ -1,11 +1,7 @@
-"""A new demo takes all its sample data, and then requests that Schemathesis makes up from the document.
-
-Those come last, as they may change reference data and use up the tries of a login.
-"""
+"""Requests that Schemathesis makes up. They spoil the cell: its reference data, and the tries of a login."""
 
 import re
 from collections.abc import Iterator
-from contextlib import closing
 from typing import Any
 
 import pytest
@@ -14,27 +10,13 @@ from hypothesis import HealthCheck, Phase, given, settings
 from schemathesis import GenerationMode
 
 from contracts.vocabulary import Role
-from demo import first_cases, present
-from demo.plans.history import plan_history
-from demo.plans.moments import Moments
-from demo.plans.sample_case import Turn
-from demo.users import API, Users
 from gateway.openapi import describe_all_routes
 from gateway.policy import POLICY
-from ops.runtime.first_cases import request
-from services.registry.demo import RESIDENT, WORKER
-from services.registry.places.reference_data import ReferenceData
 from tests.e2e.conftest import District
 from tests.support.cells import own_cell, start
 
 pytestmark = [pytest.mark.extended, pytest.mark.timeout(900)]
 
-LISTS = {
-    RESIDENT: ("/cases", "/me/votes", "/announcements/public", "/incidents/public"),
-    WORKER: ("/desks/checks", "/round/errands"),
-    "inspector": ("/recurring-problems",),
-    "operator": ("/history/imports",),
-}
 LOGINS = {
     Role.RESIDENT: "resident",
     Role.GRID_WORKER: "worker-c01-g01",
@@ -53,45 +35,14 @@ EXAMPLES = 2
 SERVER_FAULT = 500
 
 
-def plan_few(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
-    """Yield one drawn case of each procedure and reporter, which saves most of the time."""
-    first: dict[object, str] = {}
-    for turn in plan_history(moments, data):
-        case = turn.case
-        kind = (case.matter.traits.procedure, case.matter.visible, case.reporter, turn.steps == ("spot",))
-        if first.setdefault(kind, case.key) == case.key:
-            yield turn
-
-
 @pytest.fixture(scope="module")
 def district(tmp_path_factory: pytest.TempPathFactory) -> Iterator[District]:
-    with own_cell("samples") as cell:
+    with own_cell("requests") as cell:
         start(cell, mode="demo")
         made = District(cell, tmp_path_factory.mktemp("photos"))
         for login in LOGINS.values():
             made.person(login)
         yield made
-
-
-def test_every_sample_is_accepted_and_the_first_screens_have_something(
-    district: District, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """`up` only warns about a sample that is refused."""
-    monkeypatch.setattr(first_cases, "plan_history", plan_few)
-    request(district.cell)
-    first_cases.main(district.cell.folder)
-    present.main(district.cell.folder)
-    with closing(Users(*district.cell.gateway, departments={}, retry_for_s=60)) as users:
-
-        def read(login: str, path: str) -> list[dict[str, object]]:
-            return list(users.client.get(API + path, token=users.token(login))["items"])
-
-        assert [path for login, paths in LISTS.items() for path in paths if not read(login, path)] == []
-        assert not any(each["provisional"] for each in read("dispatcher", "/cases?limit=100"))
-        assert read("hotline", "/desks/todos")
-        departments = read("officer-skwy", "/reference/departments")
-        assert [each["code"] for each in departments if each.get("is_local")] == ["SKWY"]
-        assert users.client.get(f"{API}/setup", token=users.token("operator"))["ticked"]
 
 
 def operations() -> Iterator[tuple[Any, str | None]]:
