@@ -280,16 +280,3 @@ def found(person: Person, text: str) -> list[str]:
     """Return the ids of the cases with these words: a list would begin with what others have reported."""
     cases = person.post("/cases/search", {"q": text[:20]}).json()["items"]
     return [str(each["case_id"]) for each in cases if each["excerpt"] == text]
-
-
-def read_storage(page: Page) -> str:
-    """Return everything that the client has stored on the device, as one text."""
-    script = """async () => {
-      const result = request => new Promise(done => (request.onsuccess = () => done(request.result)))
-      const database = await result(indexedDB.open('qiaotou'))
-      const stores = [...database.objectStoreNames].map(name => database.transaction(name).objectStore(name))
-      const records = await Promise.all(stores.map(store => result(store.getAll())))
-      database.close()
-      return JSON.stringify([records, localStorage])
-    }"""
-    return str(page.evaluate(script))

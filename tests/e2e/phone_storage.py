@@ -19,7 +19,7 @@ _READ = """async () => {
   ]
   const all = await Promise.all([...database.objectStoreNames].map(name => result(store(name).getAll())))
   database.close()
-  return { kinds, text: JSON.stringify(all) }
+  return { kinds, text: JSON.stringify([all, localStorage]) }
 }"""
 _NOBODYS = {"categories", "places", "learntAt"}
 

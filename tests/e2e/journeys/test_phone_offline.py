@@ -18,10 +18,10 @@ from tests.e2e.phone import (
     has_no_barriers,
     leave_receipt,
     open_form,
-    read_storage,
     report,
     write,
 )
+from tests.e2e.phone_storage import stored_text
 from tests.e2e.walking import Trail
 
 pytestmark = pytest.mark.slow
@@ -139,7 +139,7 @@ def test_a_grid_worker_checks_and_visits_without_a_network_what_she_has_never_op
         page = phone.sign_in(login)
         page.wait_for_function("() => !!navigator.serviceWorker.controller")
         phone.has_stored()
-        eventually(lambda: read_storage(page), lambda stored: head in stored)
+        eventually(lambda: stored_text(page), lambda stored: head in stored)
         phone.context.new_cdp_session(page).send("Network.clearBrowserCache")
         with phone.offline():
             page.locator(f'main a[href="/cases/{case_id}"]').click()

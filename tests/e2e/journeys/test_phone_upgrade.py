@@ -14,7 +14,8 @@ from PIL import Image
 from playwright.sync_api import expect
 
 from tests.e2e.district import WORKER, a_word, eventually, new_session
-from tests.e2e.phone import WAIT_MS, found, handset, read_storage
+from tests.e2e.phone import WAIT_MS, found, handset
+from tests.e2e.phone_storage import stored_text
 from tools.web import DIST
 
 pytestmark = pytest.mark.extended
@@ -55,7 +56,7 @@ def upgrade_from(client, district, browser):
         page.locator("form button.main").click()
         page.get_by_text("等待发送").first.wait_for()
         phone.open("/report").fill("#text", draft)
-        eventually(lambda: read_storage(page), lambda stored: draft in stored)
+        eventually(lambda: stored_text(page), lambda stored: draft in stored)
 
         page.goto("about:blank")
         phone.context.unroute_all(behavior="ignoreErrors")
