@@ -32,7 +32,7 @@ function open(component: Component, part: string, role: string, answers: Record<
   mount(page, component)
   const find = (selector: string, text: string) =>
     waitUntil(() => [...page.querySelectorAll<HTMLElement>(selector)].find(each => each.textContent.includes(text)))
-  const lastSent = () => received.findLast(({ method }) => method === 'POST')
+  const lastSent = () => received.filter(({ method }) => method === 'POST').pop()
   return {
     says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
     press: async (text: string) => (await find('button', text)).click(),
