@@ -54,6 +54,7 @@ def test_a_newcomer_reports_with_a_window_code_and_her_unsent_report_outlasts_be
     expect(page.get_by_role("navigation").get_by_role("link")).to_have_count(3)
     report(page, f"路灯不亮 {a_word()}")
     page.get_by_text("只能上报和查看办理进展").wait_for()
+    assert phone.context.request.get(f"{district.base}/api/v1/me").ok
 
     with handset(browser, district.base, service_workers="block") as own:
         sign_in_by_code(own, district, number)
@@ -64,6 +65,7 @@ def test_a_newcomer_reports_with_a_window_code_and_her_unsent_report_outlasts_be
         desk.get_by_text("由工作人员退出").wait_for()
         # Nobody touches the phone: its live stream ends.
         page.get_by_text("或为您退出了登录").wait_for()
+        assert phone.context.request.get(f"{district.base}/api/v1/me").status == 401
         has_no_barriers(page)
         assert stored_kinds(page) == {"entry waiting", "file"}
         page.unroute("**/api/v1/cases")
