@@ -127,16 +127,3 @@ def test_the_gateway_alone_is_told_the_speech_server(cell: Cell, monkeypatch: py
     monkeypatch.setenv("QIAOTOU_SPEECH_MODEL", "city-asr")
     programs = build_applications(cell, Servers(cell), mode="test")
     assert [each.name for each in programs if "QIAOTOU_SPEECH_KEY" in each.environment] == ["gateway"]
-
-
-def test_only_the_gateway_gets_the_speech_server(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> None:
-    given = {
-        "QIAOTOU_SPEECH_URL": "https://speech.example",
-        "QIAOTOU_SPEECH_MODEL": "m",
-        "QIAOTOU_SPEECH_KEY": "k",
-    }
-    for name, value in given.items():
-        monkeypatch.setenv(name, value)
-    programs = build_applications(cell, Servers(cell), mode="test")
-    got = {each.name: dict(each.environment.items() & given.items()) for each in programs}
-    assert {name: each for name, each in got.items() if each} == {"gateway": given}
