@@ -9,7 +9,11 @@ import requests
 from deploy.prometheus import targets
 from gateway.operations.rules import read_rules
 from ops.cell import PROCESSES, Cell
+from ops.ports import is_listening
 from ops.program import RunningProgram
+from ops.runtime.display import Display
+from ops.runtime.monitoring import apply_prometheus_choice
+from ops.runtime.supervision import Supervisor
 from ops.servers import prometheus
 from ops.servers.servers import Servers
 from tests.support.toy.process import eventually
@@ -44,3 +48,15 @@ def test_prometheus_knows_every_process_and_every_alert(
     assert found == {*PROCESSES, targets.BROKER}
     assert [each["url"] for each in managers] == ["http://127.0.0.1:1/api/v2/alerts"]
     assert set(rules) == {rule.name for rule in read_rules()}
+
+
+def test_prometheus_is_added_to_a_running_supervisor_and_removed_again(tmp_path: Path) -> None:
+    cell = Cell(tmp_path)
+    supervisor = Supervisor(cell)
+    supervisor.start([])
+    try:
+        for wanted in (True, False, True):
+            apply_prometheus_choice(cell, Display(), wanted=wanted)
+            assert is_listening(cell.ports[prometheus.NAME]) is wanted
+    finally:
+        supervisor.shut_down([[prometheus.NAME]])
