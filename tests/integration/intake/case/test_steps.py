@@ -9,6 +9,7 @@ from contracts.governance.events import ResolutionAdopted
 from contracts.intake.commands.cases import ArchiveCase, ClassifyCase
 from contracts.intake.queries import GetCase, GetSeal, GetTimeline
 from contracts.intake.views.cases import CaseReceipt
+from contracts.registry.events import DepartmentDefined
 from services.intake.case import queries, timers
 from services.intake.case.seal import (
     commitments_to,
@@ -244,3 +245,12 @@ def test_a_case_whose_life_has_a_gap_stays_closed_and_holds_up_no_other(intake: 
     assert timers.archive_batch(intake.database) == 1
     assert queries.get_case(intake.database, CLERK, GetCase(case_id=broken.case_id)).state == "closed"
     assert queries.get_case(intake.database, CLERK, GetCase(case_id=whole.case_id)).state == "archived"
+
+
+def test_a_removed_department_gets_no_case(intake: Intake) -> None:
+    case = reported(intake, category=None)
+    removed = DepartmentDefined(code="ZJJ", name_zh="ZJJ", name_en="ZJJ", removed=True)
+    intake.tell("registry", ("department:ZJJ", removed))
+    command = ClassifyCase(command_id=uuid4(), case_id=case.case_id, category="0301", lead="ZJJ")
+    (refused,) = intake.ask((command, DISPATCHER))
+    assert code_of(refused) == "unknown_department"
