@@ -17,7 +17,7 @@ from gateway.settings import GatewaySettings
 
 _CACHED_S = 0.5
 _TIMEOUT_S = 5.0
-_NAMES = ("http", "database", "broker")
+CHECKS = ("http", "database", "broker")
 
 
 class Master:
@@ -33,7 +33,7 @@ class Master:
         self._url = f"http://{workers_at}/api/v1/healthz"
         self._seen: dict[str, bool] = {}
         self._until = 0.0
-        checks = {name: self._make_worker_check(name) for name in _NAMES}
+        checks = {name: self._make_worker_check(name) for name in CHECKS}
         self._watch = CellMonitor(settings)
         for collector in self._watch.metrics:
             registry.register(collector)

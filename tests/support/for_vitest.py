@@ -8,9 +8,11 @@ from typing import Any
 import msgspec
 from qiaotou_verifier.bundle import Bundle
 
+from chassis.health import HealthChecks
 from contracts.terms import TERMS
 from gateway.manual.pages import FOLDER
 from gateway.manual.screens import load_screens
+from gateway.master import CHECKS
 from gateway.site.rates import FIGURES
 from gateway.site.words import TEXTS
 from ops.cell import REPOSITORY
@@ -65,6 +67,7 @@ def collect_shared_values() -> dict[str, Any]:
         "states": {state: TEXTS.get(f"case_{state}", name) for state, name in states.items()},
         "glossaryOfFigures": glossary.split("## Figures")[1].split("\n## ")[0],
         "recordedSteps": {*Step} - {*RECORDED_AS},
+        "healthChecks": {*HealthChecks().get_checks(), *CHECKS, "relays"},
         "reachM": REACH_M,
         "storedSentences": find_stored_sentences(),
         "screensOfManual": list(load_screens()),
