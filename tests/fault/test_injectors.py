@@ -100,7 +100,7 @@ def test_cases_are_archived_after_all_faults(target: Target) -> None:
         LOOPBACK, target.cell.ports["gateway"], participants, total=20, in_flight=8, retry_for_s=60.0
     )
     tally = loops.run(within_s=120)
-    assert (len(tally.ended), tally.errors) == (20, [])
+    assert (len(tally.ended), tally.errors) == (20, []), tally.errors
 
 
 def left_over(target: Target, *departments: str) -> Inconsistencies:

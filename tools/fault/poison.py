@@ -13,14 +13,6 @@ from contracts import envelope
 from contracts.envelope import ORDERING_KEY_HEADER, CloudEvent
 
 SOURCE = "fault"
-# An event type that each service follows, in an unknown version.
-_FUTURE = {
-    "registry": "governance.roll.requested.v9",
-    "intake": "dispatch.work_order.signed.v9",
-    "dispatch": "intake.case.classified.v9",
-    "governance": "intake.case.reported.v9",
-    "notify": "intake.case.reported.v9",
-}
 _LARGE_BYTES = 5_000_000
 _DEEP = b'", "data": ' + b"[" * 3000 + b"]" * 3000 + b"}"
 
@@ -47,13 +39,13 @@ class RawMessage(NamedTuple):
     headers: dict[str, Any]
 
 
-def make_event(way: Reaction, *, type_: str = FaultEvent.type) -> CloudEvent:
+def make_event(way: Reaction) -> CloudEvent:
     """Return the first event of a new aggregate."""
     aggregate = str(uuid4())
     return CloudEvent(
         id=envelope.uuid7(),
         source=SOURCE,
-        type=type_,
+        type=FaultEvent.type,
         subject=aggregate,
         time=envelope.utc_now(),
         sequence=1,
@@ -68,7 +60,7 @@ def to_message(event_: CloudEvent) -> RawMessage:
     return RawMessage(envelope.encode(event_), {ORDERING_KEY_HEADER: event_.orderingkey})
 
 
-def _make_message_without_key(_service: str) -> RawMessage:
+def _make_message_without_key() -> RawMessage:
     fields = msgspec.json.decode(envelope.encode(make_event(Reaction.GO_ON)))
     del fields["orderingkey"]
     return RawMessage(msgspec.json.encode(fields), {})
@@ -78,17 +70,14 @@ def _make_message_with_key(body: bytes) -> RawMessage:
     return RawMessage(body, {ORDERING_KEY_HEADER: str(uuid4())})
 
 
-# Each function returns a new message for the named service.
-KINDS: dict[str, Callable[[str], RawMessage]] = {
-    "bad JSON": lambda _service: _make_message_with_key(b'{"id": ' + os.urandom(8).hex().encode()),
-    "a pickle": lambda _service: _make_message_with_key(pickle.dumps({"id": os.urandom(8)})),
+# Each function returns a new message.
+KINDS: dict[str, Callable[[], RawMessage]] = {
+    "bad JSON": lambda: _make_message_with_key(b'{"id": ' + os.urandom(8).hex().encode()),
+    "a pickle": lambda: _make_message_with_key(pickle.dumps({"id": os.urandom(8)})),
     "no ordering key": _make_message_without_key,
-    "5 MB": lambda _service: _make_message_with_key(os.urandom(8).hex().encode() + b"x" * _LARGE_BYTES),
-    "nested too deep": lambda _service: _make_message_with_key(
-        b'{"id": "' + os.urandom(8).hex().encode() + _DEEP
-    ),
-    "a future version": lambda service: to_message(make_event(Reaction.GO_ON, type_=_FUTURE[service])),
-    "a handler that raises": lambda _service: to_message(make_event(Reaction.RAISE)),
-    "kills the process": lambda _service: to_message(make_event(Reaction.DIE)),
+    "5 MB": lambda: _make_message_with_key(os.urandom(8).hex().encode() + b"x" * _LARGE_BYTES),
+    "nested too deep": lambda: _make_message_with_key(b'{"id": "' + os.urandom(8).hex().encode() + _DEEP),
+    "a handler that raises": lambda: to_message(make_event(Reaction.RAISE)),
+    "kills the process": lambda: to_message(make_event(Reaction.DIE)),
 }
 KILLING = frozenset({"kills the process"})

@@ -168,9 +168,10 @@ class Floods:
         """Send all messages."""
         self._code = pick_idle(target)
         with closing(DepartmentClient(target, self._code)) as client:
+            # Afterwards, the broker would answer the subscription only once it has taken the whole flood.
+            client.subscribe()
             self._unanswered = {client.publish(SignOrder(order_id=uuid4())) for _ in range(_FLOOD)}
             # Departments have no publisher confirms, so it stays connected until it has the answers.
-            client.subscribe()
             self._unanswered -= client.receive_answers(self._unanswered, acking=True)
 
     def heal(self, target: Target) -> Measurements:  # noqa: ARG002 - a fault's signature

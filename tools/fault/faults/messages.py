@@ -48,7 +48,7 @@ class Poisoned:
         """Publish the poison message to a service's inbox queue, between valid events of other aggregates."""
         self._service = target.random.choice(sorted(STREAMS))
         queue = name_inbox_queue(self._service, target.random.randrange(PARTITIONS))
-        poison = KINDS[self.kind](self._service)
+        poison = KINDS[self.kind]()
         self._key = compute_key(Inbound(poison.body, queue, queue, poison.headers))
         events = [make_event(Reaction.GO_ON) for _ in range(_BYSTANDERS)]
         self._bystanders = [each.subject for each in events]
