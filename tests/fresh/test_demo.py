@@ -15,8 +15,6 @@ from ops.program import find_processes
 from ops.waiting import wait_until
 from tests.support.servers import remove, temporary_cell
 
-pytestmark = pytest.mark.extended
-
 ROOT = Path(__file__).resolve().parents[2]
 # Processes of the servers, and more.
 STARTED = 8
@@ -29,6 +27,7 @@ def folder() -> Iterator[Path]:
     remove(parent)
 
 
+@pytest.mark.extended
 def test_ctrl_c_stops_the_cell_of_the_demo(folder: Path) -> None:
     process = subprocess.Popen(
         # Whoever starts the tests in the background has them, and us, ignore Ctrl-C.
@@ -44,8 +43,9 @@ def test_ctrl_c_stops_the_cell_of_the_demo(folder: Path) -> None:
     assert not find_processes(folder)
 
 
-@pytest.mark.timeout(1800)
+@pytest.mark.release
 def test_the_half_year_gives_the_articles_figures_and_the_verifier_accepts_it(folder: Path) -> None:
+    """Its 32 people keep both cores busy for eight minutes, and give up on a machine that is busier still."""
     command = [sys.executable, "-W", "ignore", "-m", "demo", "--json", "--cell", str(folder)]
     ran = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
     assert ran.returncode == 0, f"{ran.stdout}\n{ran.stderr}"

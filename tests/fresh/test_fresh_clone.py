@@ -22,7 +22,7 @@ from demo.plans.last_days import plan_last_days
 from demo.plans.moments import Moments
 from services.registry.places import reference_data
 
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.release
 
 ROOT = Path(__file__).resolve().parents[2]
 WITHIN_S = 120
@@ -105,7 +105,6 @@ def started(clone: Path, interrupted: Interruption) -> tuple[Path, float, str]:
     return clone, time.monotonic() - interrupted.began_s, ran.stdout
 
 
-@pytest.mark.release
 def test_up_ends_well_within_two_minutes(started: tuple[Path, float, str]) -> None:
     assert started[1] < WITHIN_S
 
