@@ -130,6 +130,7 @@ def test_a_home_gets_help_and_a_failed_check_resumes_the_incident_for_its_buildi
     ).to_contain_text(dry)
 
     desk.goto(f"{district.base}/desk/incidents#{incident}")
-    expect(desk.get_by_role("row", name=dry).first).to_contain_text("再次抢修")
+    # The roll call, which loads by itself, has a row for the building too.
+    expect(desk.get_by_role("row", name=dry).filter(has_text="再次抢修")).to_be_visible()
     expect(desk.get_by_role("list", name="求助的住户")).to_contain_text("家属明早来接")
     check(desk)
