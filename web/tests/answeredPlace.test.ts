@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { extendAddress } from '../src/case/handling/address'
 import AddToAddressButton from '../src/case/handling/AddToAddressButton.vue'
-import { caseView, openPane, steps } from './panes'
+import { openAs } from './pages'
+import { caseView, steps } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
 test.each([
@@ -15,7 +16,7 @@ test.each([
 
 function offer(fields: object) {
   const view = caseView({ address: '5号楼', grid: 'g', actions: steps('correct_place'), ...fields })
-  return openPane(AddToAddressButton, 'dispatcher', {}, { view, text: '2单元门口' })
+  return openAs('dispatcher', AddToAddressButton, { view, text: '2单元门口' })
 }
 
 test('an answer becomes the place of the case', async () => {
@@ -28,5 +29,5 @@ test('an answer becomes the place of the case', async () => {
 
 test.each([{ confidential: true }, { address: '5号楼 2单元门口' }])(
   'an answer is not offered as the place of %j',
-  fields => expect(offer(fields).find('用作地点')).toBeUndefined(),
+  fields => expect(offer(fields).findButton('用作地点')).toBeUndefined(),
 )

@@ -7,7 +7,8 @@ import { layOut, type ProjectedStanding } from '../src/decisions/boxes/projectio
 import { findFaults, toTypedSheet, type TypedSheet } from '../src/decisions/boxes/sheet'
 import { describeTurnout, standingsOf, type Standing } from '../src/decisions/boxes/standings'
 import { subtotalTable } from '../src/decisions/boxes/subtotals'
-import { show } from './committeeDesk'
+import { typeInto } from './controls'
+import { openAs } from './pages'
 import { json } from './server'
 import { waitFor } from './waiting'
 
@@ -155,15 +156,14 @@ describe('the count', () => {
       '/votes/v/boxes/desk': { vote_id: 'v', items: [...items, ...others], may_enter: mayEnter, may_recount: mayEnter },
       '/votes/v/boxes/totals': {},
     }
-    const shown = show(BoxesPanel, { vote: election }, answers)
+    const shown = openAs('committee', BoxesPanel, { vote: election }, answers)
     const inputs = () => [...shown.page.querySelectorAll<HTMLInputElement>('input[inputmode=numeric]')]
     async function submit(button: string, typed: Record<number, string>) {
       await shown.says(button)
       shown.page.querySelector<HTMLElement>('li[aria-label=中心] button')!.click()
       await shown.says('发出选票')
       for (const [index, text] of Object.entries(typed)) {
-        inputs()[Number(index)]!.value = text
-        inputs()[Number(index)]!.dispatchEvent(new Event('input'))
+        await typeInto(inputs()[Number(index)]!, text)
       }
       await shown.says('有效票：')
       shown.page.querySelector('form')!.dispatchEvent(new Event('submit'))
@@ -172,11 +172,11 @@ describe('the count', () => {
   }
 
   test('names the figures that differ, and lets their author correct just those', async () => {
-    const { says, sent, submit } = showCount({ stage: 'disputed', differences: ['blank', 'd'], mine: figures })
+    const { says, bodies, submit } = showCount({ stage: 'disputed', differences: ['blank', 'd'], mine: figures })
     await says('不一致的是：空白票；委员：孙伟。')
     await submit('修改我的录入', { 7: '55' })
-    await waitFor(() => expect(sent()).toMatchObject([{ box: 1, issued: 100, blank: 1, evidence: [] }]))
-    expect(sent()[0]).toHaveProperty('votes.3', { option: 'd', votes: 55 })
+    await waitFor(() => expect(bodies()).toMatchObject([{ box: 1, issued: 100, blank: 1, evidence: [] }]))
+    expect(bodies()[0]).toHaveProperty('votes.3', { option: 'd', votes: 55 })
   })
 
   test('asks for a photo of the signed sheet only until a colleague has added one', async () => {

@@ -1,8 +1,8 @@
 import { beforeEach, expect, test } from 'vitest'
-import { nextTick } from 'vue'
 import Buildings from '../src/desk/reference/Buildings.vue'
 import ChangeList from '../src/desk/reference/ChangeList.vue'
 import { loadReference } from '../src/desk/reference/data'
+import { enter } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -47,11 +47,6 @@ test('an operator moves a building by choosing a community, its grid and a day',
   page.querySelectorAll<HTMLButtonElement>('main li button')[1]!.click()
   await waitFor(() => expect(page.textContent).toContain('未结案件都随楼转入'))
   const [community, grid] = page.querySelectorAll('select')
-  async function enter(field: HTMLSelectElement | HTMLInputElement, value: string) {
-    field.value = value
-    for (const type of ['input', 'change']) field.dispatchEvent(new Event(type, { bubbles: true }))
-    await nextTick()
-  }
   await enter(community!, 'c2')
   expect([...grid!.options].map(({ text }) => text.trim())).toEqual(['第二网格'])
   await enter(grid!, 'g2')

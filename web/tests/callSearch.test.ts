@@ -2,7 +2,8 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { clearCaller } from '../src/desk/calls/caller'
 import Receipt from '../src/desk/window/Receipt.vue'
 import Window from '../src/desk/window/Window.vue'
-import { show } from './committeeDesk'
+import { enter, typeInto } from './controls'
+import { openAs } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -14,42 +15,38 @@ const OFFICES = { centre: { name: { zh: '段南沟' }, number: '0000-0000102' },
 
 afterEach(clearCaller)
 
-function enter(field: HTMLInputElement | HTMLSelectElement, value: string, event = 'input') {
-  field.value = value
-  field.dispatchEvent(new Event(event))
-}
-
 test('a receipt says which window to ask', async () => {
   const receipt = { at: '2026-03-02T01:00:00Z', kind: 'report' }
-  await show(Receipt, { receipt }, { '/offices/c02': OFFICES }).says('段南沟 0000-0000102')
+  await openAs('committee', Receipt, { receipt }, { '/offices/c02': OFFICES }).says('段南沟 0000-0000102')
 })
 
 test('the window looks a mobile number up at its last digit', async () => {
-  const { page, sent } = show(Window, {}, {})
-  for (const phone of ['1390000000', '13900000001']) enter(page.querySelector<HTMLInputElement>('#phone')!, phone)
-  await waitFor(() => expect(sent()).toEqual([{ phone: '13900000001' }]))
+  const { page, bodies } = openAs('committee', Window)
+  for (const phone of ['1390000000', '13900000001'])
+    await typeInto(page.querySelector<HTMLInputElement>('#phone')!, phone)
+  await waitFor(() => expect(bodies()).toEqual([{ phone: '13900000001' }]))
 })
 
 test('the window forgets a caller whose number is deleted before its field is left', async () => {
-  const { page, says } = show(Window, {}, {})
+  const { page, says } = openAs('committee', Window)
   fakeServer(() => json({ items: [] }))
   const field = page.querySelector<HTMLInputElement>('#phone')!
-  enter(field, '13900000002')
+  await typeInto(field, '13900000002')
   await says('这里不含在窗口')
-  enter(field, '')
+  await typeInto(field, '')
   await waitFor(() => expect(page.textContent).not.toContain('这里不含在窗口'))
 })
 
 test('the late refusal of a number is not shown for the corrected one', async () => {
-  const { page, says } = show(Window, {}, {})
+  const { page, says } = openAs('committee', Window)
   let refuse: (response: Response) => void
   const late = new Promise<Response>(resolve => (refuse = resolve))
   const server = fakeServer(({ body }) => (JSON.stringify(body) === '{"phone":"139"}' ? late : json({ items: [] })))
   const field = page.querySelector<HTMLInputElement>('#phone')!
-  enter(field, '139')
-  enter(field, '139', 'change')
+  await typeInto(field, '139')
+  await enter(field, '139')
   await waitUntil(() => JSON.stringify(server.received).includes('"139"'))
-  enter(field, '13900000003')
+  await typeInto(field, '13900000003')
   refuse!(refusal(422, 'invalid'))
   await says('这里不含在窗口')
   expect(page.querySelector('form > .fault')).toBeNull()
@@ -58,17 +55,17 @@ test('the late refusal of a number is not shown for the corrected one', async ()
 test.each(['139 0000 0004', '139-0000-0004'])(
   'the window looks up a mobile number that is typed as %s',
   async phone => {
-    const { page, sent } = show(Window, {}, {})
-    enter(page.querySelector<HTMLInputElement>('#phone')!, phone)
-    await waitFor(() => expect(sent()).toEqual([{ phone }]))
+    const { page, bodies } = openAs('committee', Window)
+    await typeInto(page.querySelector<HTMLInputElement>('#phone')!, phone)
+    await waitFor(() => expect(bodies()).toEqual([{ phone }]))
   },
 )
 
 test('the window shows an earlier question of the caller instead of saying that nothing was found', async () => {
-  const { page, says } = show(Window, {}, {})
+  const { page, says } = openAs('committee', Window)
   const question = { question_id: 'q', at: '2026-03-02T01:00:00Z', text: '几点开门', answer: '八点' }
   fakeServer(({ path }) => json({ items: path === '/questions/search' ? [question] : [] }))
-  enter(page.querySelector<HTMLInputElement>('#phone')!, '13903539876')
+  await typeInto(page.querySelector<HTMLInputElement>('#phone')!, '13903539876')
   await says('几点开门')
   await waitFor(() => expect(page.textContent).not.toContain('没有查到案件'))
 })

@@ -20,8 +20,9 @@ import { consumePrefill, navigateWithPrefill } from '../src/place/prefill'
 import { navigate } from '../src/router/router'
 import { categories } from '../src/session/session'
 import { localDay } from '../src/time/calendar'
+import { enter } from './controls'
 import { AT } from './panes'
-import { openAs } from './phone'
+import { openOnPhone } from './phone'
 import { offline } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -39,14 +40,14 @@ const HOMES = {
   },
 }
 const ENTRY = { entry_id: 'e', at: AT, by: '李', household: null, heard: '膝盖不好', correctable: true }
-const openDiary = (...items: object[]) => openAs('grid_worker', Diary, {}, { ...HOMES, '/diary': { items } })
+const openDiary = (...items: object[]) => openOnPhone('grid_worker', Diary, {}, { ...HOMES, '/diary': { items } })
 
 test('a visit is sent with its promise and the plan of further visits', async () => {
   navigate('/diary/101')
-  const form = await openAs('grid_worker', NewDiaryEntry, {}, HOMES)
-  for (const label of ['见到了', '每季度', '答应了要办的事']) await form.tap(label)
-  await form.type('[placeholder*=独居]', '八十多了')
-  await form.type('[placeholder*=带药上门]', '带灯泡')
+  const form = await openOnPhone('grid_worker', NewDiaryEntry, {}, HOMES)
+  for (const label of ['见到了', '每季度', '答应了要办的事']) await form.press(label)
+  await form.fill('[placeholder*=独居]', '八十多了')
+  await form.fill('[placeholder*=带药上门]', '带灯泡')
   await form.submit()
   expect(await form.sent('/diary')).toMatchObject({
     ...{ household: '101', met: 'spoke', every_days: 90, visits_about: '八十多了' },
@@ -57,19 +58,19 @@ test('a visit is sent with its promise and the plan of further visits', async ()
 test('a promise is kept only by a tick, and what is written of a confidential one is confidential', async () => {
   navigate('/diary/101#p')
   const round = { items: [{ commitment_id: 'p', about: '联系妇联', confidential: true }] }
-  const form = await openAs('grid_worker', NewDiaryEntry, {}, { ...HOMES, '/round': round })
+  const form = await openOnPhone('grid_worker', NewDiaryEntry, {}, { ...HOMES, '/round': round })
   expect((await form.find('label', '这件事办到了')).querySelector('input')!.checked).toBe(false)
-  await form.tap('这件事办到了')
+  await form.press('这件事办到了')
   await form.submit()
   expect(await form.sent('/diary')).toMatchObject({ keeps: 'p', confidential: true })
 })
 
 test('a confidence waits without its words in sight, is reported in confidence, and then leaves the phone', async () => {
   navigate('/diary/101')
-  const form = await openAs('grid_worker', NewDiaryEntry, {}, { ...HOMES, '/cases': { case_id: 'c' } })
-  await form.type('#heard', '在家挨打')
-  await form.tap('保密')
-  await form.tap('保存并上报')
+  const form = await openOnPhone('grid_worker', NewDiaryEntry, {}, { ...HOMES, '/cases': { case_id: 'c' } })
+  await form.fill('#heard', '在家挨打')
+  await form.press('保密')
+  await form.press('保存并上报')
   expect(await form.sent('/cases')).toMatchObject({ text: '在家挨打', confidential: true })
   expect(entries.value.map(({ title }) => title).join()).not.toContain('挨打')
   expect(await form.sent('/cases/c/diary')).toMatchObject({ heard: '在家挨打', confidential: true })
@@ -105,19 +106,19 @@ test('a correction rewords a promise, and opens again one that was not kept', as
     promise: '带药',
     promise_by: localDay(),
   })
-  await diary.tap('更正')
-  await diary.type('答应了要办的事', '带灯泡')
-  await diary.tap('这件事办到了')
+  await diary.press('更正')
+  await diary.fill('答应了要办的事', '带灯泡')
+  await diary.press('这件事办到了')
   await diary.submit()
   expect(await diary.sent('/corrections')).toMatchObject({ promise: '带灯泡', reopens: true, heard: '这件事还没办到' })
 })
 
 test('an entry is withdrawn only with a reason', async () => {
   const diary = await openDiary({ ...ENTRY, withdrawable: true })
-  await diary.tap('撤回这条日志')
+  await diary.press('撤回这条日志')
   await diary.submit()
   await diary.says('请填写。')
-  await diary.type('为什么撤回', '别的网格的事')
+  await diary.fill('为什么撤回', '别的网格的事')
   await diary.submit()
   expect(await diary.sent('/withdrawal')).toEqual({ reason: '别的网格的事' })
 })
@@ -129,13 +130,13 @@ test('an errand is checked on the phone, and sent with one paper for each line',
     scope: '代为提交申请',
     deputy: '李晓明',
   })
-  const form = await openAs('grid_worker', ErrandForm, {}, HOMES)
-  await form.tap('委托人已在授权书上签字')
+  const form = await openOnPhone('grid_worker', ErrandForm, {}, HOMES)
+  await form.press('委托人已在授权书上签字')
   expect((await form.find('#until')).min).toBe(localDay())
-  await form.type('#originals', '证'.repeat(51))
+  await form.fill('#originals', '证'.repeat(51))
   await form.submit()
   await form.says('不超过50个字')
-  await form.type('#originals', '身份证\n户口簿')
+  await form.fill('#originals', '身份证\n户口簿')
   await form.submit()
   expect(await form.sent('/round/errands')).toMatchObject({ originals: ['身份证', '户口簿'], signed: true })
 })
@@ -144,40 +145,41 @@ const ERRAND = {
   ...{ commitment_id: 'e', state: 'open', household: '101', about: '补办残疾人证', due_on: localDay(9), earlier: [] },
   errand: { scope: '代为提交申请', deputy: '李晓明', originals: ['身份证', '户口簿'], copies: [] },
 }
-const openErrand = () => openAs('grid_worker', ErrandDetails, { id: 'e' }, { ...HOMES, '/round/errands/e': ERRAND })
+const openErrand = () =>
+  openOnPhone('grid_worker', ErrandDetails, { id: 'e' }, { ...HOMES, '/round/errands/e': ERRAND })
 
 test('papers that are handed in without a network are not handed in twice, and can be given back', async () => {
   const errand = await openErrand()
-  await errand.type('#office', '区残联窗口')
+  await errand.fill('#office', '区残联窗口')
   const { handler } = errand.server
   errand.server.handler = offline
   await errand.submit()
   await errand.says('材料在区残联窗口 · 联网后发出')
   expect(errand.page.querySelector('#office')).toBeNull()
   errand.server.handler = handler
-  await errand.tap('材料已全部退还')
+  await errand.press('材料已全部退还')
   await errand.submit()
   expect(await errand.sent('/round/e/completion')).toMatchObject({ signed: true })
 })
 
 test('corrected terms of an errand are signed again', async () => {
   const errand = await openErrand()
-  await errand.tap('委托人')
-  await errand.type('#originals', '身份证')
-  await errand.tap('更正后的授权书')
+  await errand.press('委托人')
+  await errand.fill('#originals', '身份证')
+  await errand.press('更正后的授权书')
   await errand.submit()
   expect(await errand.sent('/corrections')).toMatchObject({ originals: ['身份证'], signed: true })
 })
 
 test('a watch is agreed for one person with two neighbours', async () => {
   navigate('/watches/new')
-  const form = await openAs('grid_worker', NewWatch, {}, HOMES)
+  const form = await openOnPhone('grid_worker', NewWatch, {}, HOMES)
   for (const [index, label] of ['守望谁', '第一位邻居', '第二位邻居'].entries()) {
     ;(await form.find(`[aria-label=${label}] button`)).click()
     ;(await form.find(`[aria-label=${label}] [role=option]`, FLATS[index])).click()
   }
-  await form.type('#about', '窗帘拉开了')
-  await form.tap('都同意')
+  await form.fill('#about', '窗帘拉开了')
+  await form.press('都同意')
   await form.submit()
   expect(await form.sent('/watches')).toMatchObject({ person_id: 'of 101', neighbours: ['of 102', 'of 201'] })
 })
@@ -187,9 +189,9 @@ test.each([
   ['今天外出', '/absence', { until: localDay() }],
 ])('%s is noted for a watch without a network', async (button, path, body) => {
   const agreement = { commitment_id: 'w', state: 'missed', address: { zh: '101' }, expected_at: AT }
-  const card = await openAs('resident', WatchCard, { agreement })
+  const card = await openOnPhone('resident', WatchCard, { agreement })
   card.server.handler = offline
-  await card.tap(button)
+  await card.press(button)
   await card.says('已记下')
   expect(entries.value).toMatchObject([{ path: `/watches/w${path}`, body }])
 })
@@ -202,32 +204,35 @@ test.each([
   ['接收', '/acceptance', { person_id: 'p' }],
 ])('a volunteer joins a team, and its leader accepts her: %s', async (button, path, body) => {
   const team = { team_id: 't', members: 1, leads: true, roster: [{ person: VOLUNTEER, accepted: false }] }
-  const card = await openAs('resident', TeamCard, { team, person: null })
-  await card.tap(button)
+  const card = await openOnPhone('resident', TeamCard, { team, person: null })
+  await card.press(button)
   expect(await card.sent(path)).toMatchObject(body)
 })
 
 test('a task is offered to a team, and a volunteer signs up', async () => {
   const teams = [{ team_id: 'elders', name: '助老服务队' }]
-  const open = await openAs('clerk', TaskCard, { task: { ...TASK, state: 'open' }, teams, person: null })
+  const open = await openOnPhone('clerk', TaskCard, { task: { ...TASK, state: 'open' }, teams, person: null })
   const select = await open.find('select')
-  select.value = 'elders'
-  select.dispatchEvent(new Event('change'))
-  await open.type('给志愿者看的说明', '上门理发')
+  await enter(select, 'elders')
+  await open.fill('给志愿者看的说明', '上门理发')
   await open.submit()
   expect(await open.sent('/offer')).toEqual({ team_id: 'elders', task: '上门理发' })
-  const offered = await openAs('resident', TaskCard, { task: TASK, teams, person: null })
-  await offered.tap('报名')
+  const offered = await openOnPhone('resident', TaskCard, { task: TASK, teams, person: null })
+  await offered.press('报名')
   expect(await offered.sent('/volunteers')).toMatchObject({ joins: true })
 })
 
 test('hours are sent as minutes, and the certificate adds them up', async () => {
-  const card = await openAs('clerk', TaskCard, { task: { ...TASK, volunteers: [VOLUNTEER] }, teams: [], person: null })
-  await card.type('小时', '1.5')
+  const card = await openOnPhone('clerk', TaskCard, {
+    task: { ...TASK, volunteers: [VOLUNTEER] },
+    teams: [],
+    person: null,
+  })
+  await card.fill('小时', '1.5')
   await card.submit()
   expect(await card.sent('/hours')).toEqual({ given: [{ person_id: 'p', minutes: 90 }] })
   const certificate = { name: '王', issued_on: localDay(), lines: [{ minutes: 90 }, { minutes: 60 }] }
-  await (await openAs('resident', Certificate, {}, { '/volunteers/certificate': certificate })).says('共 2.5 小时')
+  await (await openOnPhone('resident', Certificate, {}, { '/volunteers/certificate': certificate })).says('共 2.5 小时')
 })
 
 function offerHouseholdServices() {
@@ -249,9 +254,9 @@ test.each([
 })
 
 test('a room is listed with its area in hundredths of a square metre', async () => {
-  const form = await openAs('clerk', ListingForm, { sort: 'premises', entry: null, community: 'c' })
-  await form.type('名称', '棋牌室')
-  await form.type('面积', '32.5')
+  const form = await openOnPhone('clerk', ListingForm, { sort: 'premises', entry: null, community: 'c' })
+  await form.fill('名称', '棋牌室')
+  await form.fill('面积', '32.5')
   // happy-dom finds that 32.5 is no multiple of 0.01.
   ;(await form.find('[step]')).step = 'any'
   await form.submit()
@@ -265,10 +270,10 @@ test('the nearest shop comes first, and a provider can be complained about', asy
     facility: { kind: 'shop', point: { longitude_deg: 113.5, latitude_deg } },
   })
   const items = [shop('远店', 37.9), shop('近店', 37.801), { listing_id: 'p', name: '好邻居', provider: {} }]
-  const list = await openAs(null, LocalServices, {}, { '/directory': { items } })
+  const list = await openOnPhone(null, LocalServices, {}, { '/directory': { items } })
   await list.says(/近店.*远店/s)
-  await list.tap('家政服务')
-  await list.tap('投诉')
+  await list.press('家政服务')
+  await list.press('投诉')
   expect(consumePrefill()).toEqual({ category: '1106', text: '投诉好邻居：' })
 })
 
@@ -276,5 +281,5 @@ test('the other party of a mediation reads the agreement', async () => {
   navigate('/mediations/c')
   const proceeding = { mediation: {}, conclusion: { finding: 'agreed_orally', on: localDay() } }
   const answers = { '/cases/c/proceeding': { proceeding, conclusion_text: '十点以后不挪家具' } }
-  await (await openAs('resident', PartyMediation, {}, answers)).says('十点以后不挪家具')
+  await (await openOnPhone('resident', PartyMediation, {}, answers)).says('十点以后不挪家具')
 })

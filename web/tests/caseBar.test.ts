@@ -6,7 +6,7 @@ import CasePane from '../src/desk/queue/CasePane.vue'
 import { buildingLink } from '../src/district/links'
 import { account } from '../src/session/session'
 import { HOUR_MS, MINUTE_MS } from '../src/time/clock'
-import { click } from './controls'
+import { within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -57,13 +57,14 @@ async function show(role: Role, { view, order, proceeding, props, slots }: Setti
     page.remove()
   })
   const target = role === 'department' ? { orderId: 'o1' } : { id: 'c1' }
-  mount(page, () => h(CasePane, { ...target, ...props }, slots))
+  const unmount = mount(page, () => h(CasePane, { ...target, ...props }, slots))
   await waitFor(() => expect(page.querySelector('.action-bar')).not.toBeNull())
   const labels = (selector: string) =>
     [...page.querySelectorAll(selector)].map(each => each.textContent.replace(/\s/g, ''))
   return {
     page,
     server,
+    unmount,
     bar: () => ({
       main: labels('.action-bar .main'),
       others: labels('.action-bar > .button:not(.main), .button-area > .button:not(.main)'),
@@ -206,7 +207,7 @@ test('a place without a household links to its building', async () => {
 
 test('the reporter of a danger can be rung', async () => {
   const { page } = await show('dispatcher', { view: { danger: true } })
-  await click(page, '查看上报人电话')
+  await within(page).press('查看上报人电话')
   await waitFor(() => expect(page.querySelector('.call a')?.getAttribute('href')).toBe('tel:12000000000'))
   expect(page.textContent).toContain('称呼：王女士')
 })
@@ -229,13 +230,14 @@ test.each([
 test('a map that was opened is open for the next case too', async () => {
   onTestFinished(() => localStorage.clear())
   const openCase = async () => {
-    const { page } = await show('dispatcher', { view: { grid: 'c02-g01' } })
-    return [...page.querySelectorAll('details')].find(each => each.textContent.includes('在地图上看'))!
+    const { page, unmount } = await show('dispatcher', { view: { grid: 'c02-g01' } })
+    return { map: await within(page).find<HTMLDetailsElement>('details', '在地图上看'), unmount }
   }
   const first = await openCase()
-  expect(first.open).toBe(false)
-  Object.assign(first, { open: true }).dispatchEvent(new Event('toggle'))
-  expect((await openCase()).open).toBe(true)
+  expect(first.map.open).toBe(false)
+  Object.assign(first.map, { open: true }).dispatchEvent(new Event('toggle'))
+  first.unmount()
+  expect((await openCase()).map.open).toBe(true)
 })
 
 test('earlier cases and notes are asked for after the timeline, the orders and the pictures', async () => {

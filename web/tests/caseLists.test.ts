@@ -2,8 +2,9 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import CaseTable from '../src/desk/cases/CaseTable.vue'
 import { showCasesWith } from '../src/desk/cases/filterState'
 import Orders from '../src/desk/orders/Orders.vue'
-import { click, enter, fill, submit } from './controls'
-import { AT, caseView, openPane, orderView, press, steps } from './panes'
+import { enter, pressKeys, within } from './controls'
+import { openAs } from './pages'
+import { AT, caseView, orderView, steps } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -22,14 +23,14 @@ const request = (method: string, path: string): unknown => expect.objectContaini
 
 function openTable(filters: Parameters<typeof showCasesWith>[0], answers: Record<string, object> = {}) {
   showCasesWith(filters)
-  return openPane(CaseTable, 'dispatcher', { ...TABLE, ...answers }, {})
+  return openAs('dispatcher', CaseTable, {}, { ...TABLE, ...answers })
 }
 
 test('a view is saved without its search words', async () => {
   const { page, received } = openTable({ q: '王桂兰', category: '0202' })
-  await click(page, '保存视图')
-  await fill(page, '名称', 'lamps')
-  submit(page.querySelector('dialog[open]')!)
+  await within(page).press('保存视图')
+  await within(page).fill('名称', 'lamps')
+  await within(page.querySelector('dialog[open]')!).submit()
   const saved = await waitUntil(() => received.find(({ method }) => method === 'PUT'))
   expect([saved.path, saved.body]).toEqual(['/me/filters/lamps', { list: 'table', parameters: { category: '0202' } }])
 })
@@ -37,9 +38,9 @@ test('a view is saved without its search words', async () => {
 test('a saved view is applied and deleted', async () => {
   const items = [{ name: 'lamps', list: 'table', parameters: { category: '0202' } }]
   const { page, received } = openTable({}, { '/me/filters': { items } })
-  await click(page, 'lamps')
+  await within(page).press('lamps')
   expect(location.hash).toBe('#category=0202')
-  await click(page, '删除lamps')
+  await within(page).press('删除lamps')
   await waitFor(() => expect(received).toContainEqual(request('DELETE', '/me/filters/lamps')))
 })
 
@@ -47,7 +48,7 @@ test('the way back to the table restores its search words, and a new visit has n
   const first = openTable({ q: '半夜不亮' })
   await waitUntil(() => first.posted().length)
   first.unmount()
-  const back = openPane(CaseTable, 'dispatcher', TABLE, {})
+  const back = openAs('dispatcher', CaseTable, {}, TABLE)
   expect(back.page.textContent).toContain('含“半夜不亮”')
   back.unmount()
   expect(openTable({}).page.textContent).not.toContain('半夜不亮')
@@ -59,11 +60,11 @@ test('a case that was handed over is handed on with a note', async () => {
   ;(await waitUntil(() => page.querySelector<HTMLElement>('tbody input'))).click()
   expect(posted()[0]).toMatchObject(['/cases/table', { handed_over: true }])
   await waitUntil(() => page.textContent.includes('已选'))
-  press('h')
+  pressKeys('h')
   await waitUntil(() => page.textContent.includes('李督察'))
   await enter(page.querySelector('dialog[open] select')!, 'li')
   await enter(page.querySelector('dialog[open] textarea')!, '请督办。')
-  submit(page.querySelector('dialog[open]')!)
+  await within(page.querySelector('dialog[open]')!).submit()
   await waitFor(() => expect(posted()).toContainEqual(['/cases/c/notes', { text: '请督办。', to: 'li' }]))
 })
 
@@ -76,7 +77,7 @@ function openOrders(more: Record<string, object> = {}) {
     ...Object.fromEntries(orders.map(order => [`/department/orders/${order.order_id}`, order])),
     ...more,
   }
-  const pane = openPane(Orders, 'department', answers, {})
+  const pane = openAs('department', Orders, {}, answers)
   const opens = (text: string) =>
     waitFor(() => expect(pane.page.querySelector('article h2')?.textContent).toContain(text))
   return { ...pane, opens }
@@ -85,9 +86,9 @@ function openOrders(more: Record<string, object> = {}) {
 test('keys lead through the orders, and a search leaves no form of one that it has not found', async () => {
   const { page, opens } = openOrders()
   await opens('路灯a')
-  press('ArrowDown')
+  pressKeys('ArrowDown')
   await opens('路灯b')
-  await click(page, '办结')
+  await within(page).press('办结')
   await waitUntil(() => page.querySelector('article form'))
   await enter(page.querySelector('[type=search]')!, '井盖')
   await waitFor(() => expect(page.textContent).toContain('没有找到'))
@@ -101,10 +102,10 @@ test('a department applies, saves and deletes a filter', async () => {
   await enter(page.querySelector('.filters > select')!, 'saved lamps')
   const filtered = '/department/orders?state=signed&order=due&category=0202&limit=20'
   await waitFor(() => expect(received).toContainEqual(request('GET', filtered)))
-  await click(page, '筛选')
-  await fill(page, '存为常用筛选', 'copy')
-  submit(page.querySelector('dialog[open]')!)
+  await within(page).press('筛选')
+  await within(page).fill('存为常用筛选', 'copy')
+  await within(page.querySelector('dialog[open]')!).submit()
   expect((await waitUntil(() => received.find(({ path }) => path === '/me/filters/copy'))).body).toEqual(saved)
-  await click(page, '×')
+  await within(page).press('×')
   await waitFor(() => expect(received).toContainEqual(request('DELETE', '/me/filters/lamps')))
 })

@@ -16,8 +16,9 @@ import QuestionCard from '../src/desk/calls/QuestionCard.vue'
 import { openOutbox } from '../src/outbox/outbox'
 import ActionForm from '../src/steps/ActionForm.vue'
 import ReplyList from '../src/steps/ReplyList.vue'
-import { use } from './hands'
-import { AT, caseView, orderView, press, steps } from './panes'
+import { chooseFiles, pressKeys } from './controls'
+import { openAs } from './pages'
+import { AT, caseView, orderView, steps } from './panes'
 import { waitFor } from './waiting'
 
 const CONTACT = { name: '王女士', phone: '13900000001' }
@@ -28,24 +29,24 @@ test('a note hands a case over to a colleague, with a ready-made text', async ()
     '/cases/c/colleagues': { items: [{ account_id: 'zhou', name: '周志强', roles: ['dispatcher'] }] },
     '/replies': { items: [{ reply_id: 'r', text: '请下午联系。' }] },
   }
-  const { page, fill, click, says, sends } = use(NoteForm, 'clerk', { caseId: 'c' }, answers)
+  const { page, fill, press, says, posts } = openAs('clerk', NoteForm, { caseId: 'c' }, answers)
   await fill('新备注', '上午不在家。')
-  await click('常用语')
-  await click('请下午联系。')
+  await press('常用语')
+  await press('请下午联系。')
   page.querySelector<HTMLElement>('#to')!.click()
   await says('周志强')
   page.querySelector<HTMLElement>('[role=option]')!.click()
-  await click('交接')
-  await sends(['/cases/c/notes', { text: '上午不在家。\n请下午联系。', to: 'zhou' }])
+  await press('交接')
+  await posts(['/cases/c/notes', { text: '上午不在家。\n请下午联系。', to: 'zhou' }])
 })
 
 test.each([
   ['clerk', false],
   ['operator', true],
 ])('a text that a %s keeps is for the whole district: %s', async (role, shared) => {
-  const { click, sends } = use(ReplyList, role, { text: '已电话联系。' })
-  await click('存为常用语')
-  await sends(['/replies', { text: '已电话联系。', shared }])
+  const { press, posts } = openAs(role, ReplyList, { text: '已电话联系。' })
+  await press('存为常用语')
+  await posts(['/replies', { text: '已电话联系。', shared }])
 })
 
 test('a reporter objects with the words that she has added', async () => {
@@ -54,9 +55,9 @@ test('a reporter objects with the words that she has added', async () => {
     { step: 'add_text', state: 'answered', at: AT, quotes: [{ text: '修的是旁边那盏灯' }] },
   ]
   const view = caseView({ actions: steps('record_satisfied', 'record_dissatisfied') })
-  const { page, tick, click } = use(ReporterForm, 'resident', { case: view, lines })
+  const { page, tick, press } = openAs('resident', ReporterForm, { case: view, lines })
   await tick('没有解决')
-  await click('修的是旁边那盏灯')
+  await press('修的是旁边那盏灯')
   expect(page.querySelector('textarea')!.value).toContain('修的是旁边那盏灯')
 })
 
@@ -65,35 +66,37 @@ test.each([
   ['0'.repeat(64), 'fault'],
 ])('the seal %s is computed again, and found %s', async (seal, verdict) => {
   const sealed = { case_id: 'c', commitments: ['ab'], number: '1', sealed_at: AT, seal }
-  const { page } = use(Seal, 'clerk', { caseId: 'c' }, { '/cases/c/seal': sealed })
+  const { page } = openAs('clerk', Seal, { caseId: 'c' }, { '/cases/c/seal': sealed })
   await waitFor(() => expect(page.querySelector('[role=status]')?.className).toBe(verdict))
 })
 
 test('a reporter makes her report confidential later', async () => {
   vi.stubGlobal('confirm', () => true)
-  const { click, sends } = use(Confidentiality, 'resident', { case: caseView({ actions: steps('mark_confidential') }) })
+  const { press, posts } = openAs('resident', Confidentiality, {
+    case: caseView({ actions: steps('mark_confidential') }),
+  })
   callAs('her')
   await openOutbox('her')
-  await click('设为保密')
-  await sends(['/cases/c/confidentiality', {}])
+  await press('设为保密')
+  await posts(['/cases/c/confidentiality', {}])
 })
 
 test('the dispatcher writes the result that the reporters of merged cases read', async () => {
-  const { fill, click, sends } = use(SharedResult, 'dispatcher', { caseId: 'c', text: '' })
+  const { fill, press, posts } = openAs('dispatcher', SharedResult, { caseId: 'c', text: '' })
   await fill('写给其他上报人的结果', '线路已更换。')
-  await click('保存')
-  await sends(['/cases/c/shared-result', { text: '线路已更换。' }])
+  await press('保存')
+  await posts(['/cases/c/shared-result', { text: '线路已更换。' }])
 })
 
 test('the reporter of a merged case reads its result, and says that hers is not fixed', async () => {
   const outcome = { result: '线路已更换。', finished_at: AT, until: AT, actions: ['fixed', 'not_fixed'] }
   const props = { caseId: 'c', outcome, isOwn: true, hasCaller: false }
-  const { page, says, tick, fill, sends } = use(OutcomeAnswer, 'resident', props)
+  const { page, says, tick, fill, posts } = openAs('resident', OutcomeAnswer, props)
   await says('线路已更换。')
   await tick('没有解决')
   await fill('现在是什么情况', '还是不亮')
   page.querySelector('form')!.requestSubmit()
-  await sends(['/cases/c/outcome', { fixed: false, channel: 'app', reason: '还是不亮' }])
+  await posts(['/cases/c/outcome', { fixed: false, channel: 'app', reason: '还是不亮' }])
 })
 
 test.each([
@@ -102,7 +105,7 @@ test.each([
     CallToAsk,
     { view: caseView({ channel: 'hotline', actions: steps('answer_question') }) },
   ],
-  ['/department/orders/o/contact', CallReporter, { order: orderView({ parts }) }],
+  ['/department/orders/o/contact', CallReporter, { order: orderView({ parts, community: 'c02' }) }],
   ['/questions/q/contact', QuestionCard, { question: { question_id: 'q', at: AT, withdrawn_at: AT } }],
   [
     '/cases/c/outcome/contact',
@@ -111,19 +114,19 @@ test.each([
   ],
 ])('the number of %s is fetched only on request, and can be dialled', async (path, component, props) => {
   const role = component === CallReporter ? 'clerk' : 'hotline'
-  const { page, button, click, posted, says } = use(component, role, props, { [path]: CONTACT })
+  const { page, button, press, posted, says } = openAs(role, component, props, { [path]: CONTACT })
   await button('电话')
   expect(posted()).toEqual([])
-  await click('电话')
+  await press('电话')
   await says(CONTACT.name)
   expect(page.querySelector(`a[href="tel:${CONTACT.phone}"]`)).not.toBeNull()
 })
 
 test('an answer that is marked as wrong offers to ring back', async () => {
   vi.stubGlobal('confirm', () => true)
-  const { click, says, sends } = use(QuestionCard, 'hotline', { question: { question_id: 'q', at: AT } })
-  await click('标为有误')
-  await sends(['/questions/q/withdrawal', {}])
+  const { press, says, posts } = openAs('hotline', QuestionCard, { question: { question_id: 'q', at: AT } })
+  await press('标为有误')
+  await posts(['/questions/q/withdrawal', {}])
   await says('回电更正')
 })
 
@@ -134,31 +137,31 @@ test('an order is urged with one key, and supervised until a day', async () => {
     names: { department: () => '城管局' },
   }
   const answers = { '/duty-phones': { phones: { CGJ: '0353-2296000' } } }
-  const { says, click, fill, sends } = use(SupervisorActions, 'dispatcher', props, answers)
+  const { says, press, fill, posts } = openAs('dispatcher', SupervisorActions, props, answers)
   await says('0353-2296000')
-  press('u')
-  await click('督办')
+  pressKeys('u')
+  await press('督办')
   await fill('督办要求', '请排查整条管线')
   await fill('督办期限', '2099-01-01')
-  await click('列入督办')
-  await sends(['/cases/c/urging', {}], ['/orders/o/supervision', { text: '请排查整条管线', due_on: '2099-01-01' }])
+  await press('列入督办')
+  await posts(['/cases/c/urging', {}], ['/orders/o/supervision', { text: '请排查整条管线', due_on: '2099-01-01' }])
 })
 
 test('a department answers an urging', async () => {
-  const { fill, click, sends } = use(ProgressForm, 'department', { caseId: 'c', orderId: 'o' })
+  const { fill, press, posts } = openAs('department', ProgressForm, { caseId: 'c', orderId: 'o' })
   await fill('进展和预计完成时间', '今晚修好')
-  await click('反馈进展')
-  await sends(['/department/orders/o/progress', { text: '今晚修好' }])
+  await press('反馈进展')
+  await posts(['/department/orders/o/progress', { text: '今晚修好' }])
 })
 
 test('a department gives an order to a colleague, with a note', async () => {
   const answers = { '/department/colleagues': { items: [{ account_id: 'liu', name: '刘桂兰' }] } }
-  const { fill, click, says, sends } = use(AssignmentAndNotes, 'clerk', { order: orderView({ parts }) }, answers)
+  const { fill, press, says, posts } = openAs('clerk', AssignmentAndNotes, { order: orderView({ parts }) }, answers)
   await fill('指派给', 'liu')
   await says('指派已保存')
   await fill('单位内部备注', '阀门井在东门')
-  await click('添加备注')
-  await sends(
+  await press('添加备注')
+  await posts(
     ['/department/orders/o/assignment', { assignee: 'liu' }],
     ['/department/orders/o/notes', { text: '阀门井在东门' }],
   )
@@ -166,43 +169,42 @@ test('a department gives an order to a colleague, with a note', async () => {
 
 test('an officer reads how many days can be asked for', async () => {
   const view = orderView({ actions: [{ step: 'ask_extension', needs: [], most_days: 3, working_days: true }] })
-  await use(ActionForm, 'department', { view, step: 'ask_extension' }).says('最多3个工作日。')
+  await openAs('department', ActionForm, { view, step: 'ask_extension' }).says('最多3个工作日。')
 })
 
 test('a suspension is asked for as a plan', async () => {
-  const lead = use(ActionForm, 'department', { view: orderView(), step: 'ask_suspension' })
+  const lead = openAs('department', ActionForm, { view: orderView(), step: 'ask_suspension' })
   await lead.fill('复查日期', '2099-03-01')
   for (const choice of ['季节', '是']) await lead.tick(choice)
-  await lead.click('申请挂起')
-  await lead.sends(['/department/orders/o/suspension', { review_on: '2099-03-01', planned: true }])
+  await lead.press('申请挂起')
+  await lead.posts(['/department/orders/o/suspension', { review_on: '2099-03-01', planned: true }])
 })
 
 test('a plan is granted with a reason for the resident', async () => {
-  const centre = use(ActionForm, 'dispatcher', { view: orderView(), step: 'grant_suspension' })
+  const centre = openAs('dispatcher', ActionForm, { view: orderView(), step: 'grant_suspension' })
   await centre.fill('复查日期', '2099-03-01')
   await centre.fill('列入计划的理由', '冻土期不能开挖。')
-  await centre.click('准予挂起')
-  await centre.sends(['/orders/o/suspension/grant', { public_reason: '冻土期不能开挖。' }])
+  await centre.press('准予挂起')
+  await centre.posts(['/orders/o/suspension/grant', { public_reason: '冻土期不能开挖。' }])
 })
 
 test('the resident reads the day and the reason of a plan', () => {
   const orders = [orderView({ review_on: '2099-03-01', plan: { until: '2099-03-01', text: '冻土期不能开挖。' } })]
-  expect(use(PlanNotice, 'resident', { orders }).page.textContent).toMatch(/已列入计划.*3月1日.*冻土期不能开挖/)
+  expect(openAs('resident', PlanNotice, { orders }).page.textContent).toMatch(/已列入计划.*3月1日.*冻土期不能开挖/)
 })
 
 test('a step’s form takes the focus, and a document as evidence', async () => {
   const answers = { '/media': { media_id: 'm' } }
-  const { page, says, click, sends } = use(
-    ActionForm,
+  const { page, says, press, posts } = openAs(
     'dispatcher',
+    ActionForm,
     { view: caseView(), step: 'add_evidence' },
     answers,
   )
   const field = page.querySelector<HTMLInputElement>('[type=file]')!
   expect(document.activeElement).toBe(field)
-  Object.defineProperty(field, 'files', { value: [new File(['%PDF-1.4'], 'a.pdf', { type: 'application/pdf' })] })
-  field.dispatchEvent(new Event('change'))
+  await chooseFiles(field, new File(['%PDF-1.4'], 'a.pdf', { type: 'application/pdf' }))
   await says('PDF ·')
-  await click('补充佐证')
-  await sends(['/media', expect.anything()], ['/cases/c/evidence', { evidence: ['m'] }])
+  await press('补充佐证')
+  await posts(['/media', expect.anything()], ['/cases/c/evidence', { evidence: ['m'] }])
 })

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
-import { nextTick, reactive } from 'vue'
+import { reactive } from 'vue'
 import type { CategoryView } from '../src/api/types'
 import CategoryFields from '../src/desk/reference/categories/CategoryFields.vue'
 import { describeVacancies } from '../src/desk/reference/categories/rows'
@@ -7,6 +7,7 @@ import { sortAsTree } from '../src/desk/reference/categories/tree'
 import ChangeList from '../src/desk/reference/ChangeList.vue'
 import { findItem, items } from '../src/desk/reference/data'
 import { changedFields, toFormFields } from '../src/desk/reference/itemForm'
+import { within } from './controls'
 import { mount } from './pages'
 
 const TRAITS = { procedure: 'repair', purposes: ['gas_leak'], flags: ['publishable'], resembles: '0402' }
@@ -26,19 +27,7 @@ function open(code = '') {
   const [item, page] = [findItem('category', code), document.body.appendChild(document.createElement('div'))]
   const fields = reactive(toFormFields(item))
   mount(page, CategoryFields, { item, modelValue: fields })
-  async function fill(id: string, value: string) {
-    const control = page.querySelector<HTMLInputElement>(`[id="${id}"]`)!
-    control.value = value
-    for (const type of ['input', 'change']) control.dispatchEvent(new Event(type))
-    await nextTick()
-  }
-  async function tick(text: string) {
-    ;[...page.querySelectorAll('label')]
-      .find(each => each.textContent.includes(text))!
-      .querySelector('input')!
-      .click()
-    await nextTick()
-  }
+  const { fill, tick } = within(page)
   return { page, fill, tick, sent: () => changedFields('category', item, fields) }
 }
 
@@ -54,7 +43,7 @@ test('the tree follows the parents, whatever the codes', () => {
 test('the form asks what a new name means, and a new meaning starts empty', async () => {
   const { page, fill, tick, sent } = open('637')
   expect([sent(), page.textContent.includes('只是改名')]).toEqual([{}, false])
-  await fill('name-zh', '图书馆')
+  await fill('#name-zh', '图书馆')
   await tick('改作他用')
   await tick('申请办事')
   expect(sent()).toMatchObject({
@@ -72,8 +61,8 @@ test('the form asks what a new name means, and a new meaning starts empty', asyn
 
 test('a new category is filled in from the standard one, and takes a purpose only if that is ticked', async () => {
   const { page, fill, tick, sent } = open()
-  await fill('parent', '41')
-  await fill('resembles', '0402')
+  await fill('#parent', '41')
+  await fill('#resembles', '0402')
   expect(sent()).toMatchObject({ parent: '41', group: false, urgency: 'U', limit: '2小时', purposes: [] })
   await tick('燃气泄漏救援（现为“管道气事故”）')
   expect(sent()).toMatchObject({ purposes: ['gas_leak'], flags: ['publishable', 'outage'] })

@@ -7,7 +7,8 @@ import { noChoices, withChoice } from '../src/desk/reference/sheet/choices'
 import DepartmentsStep from '../src/desk/setup/DepartmentsStep.vue'
 import { toCategoryItems } from '../src/pickers/items'
 import { categories } from '../src/session/session'
-import { mount } from './pages'
+import { chooseFiles, enter, within } from './controls'
+import { mount, newPage } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
@@ -15,18 +16,13 @@ const ITEMS = [
   { code: '10', parent: null, name_zh: '文体', state: 'redefined', replaces: '人力社保' },
   { code: '5', parent: '10', name_zh: '场馆', state: 'new', limit: '5wd', traits: {}, proposed: ['limit'] },
 ] as unknown as ListedCategory[]
-const newPage = () => document.body.appendChild(document.createElement('div'))
-const press = (page: Element, text: string) =>
-  [...page.querySelectorAll('button')].find(each => each.textContent.includes(text))!.click()
 
 async function checkFile(job: object): Promise<Element> {
   fakeServer(() => json({ job_id: 'j', dry_run: true, ...job }))
   const page = newPage()
   mount(page, FileImport)
   const input = page.querySelector<HTMLInputElement>('[type=file]')!
-  input.required = false
-  Object.defineProperty(input, 'files', { value: [new File(['a'], 'a.csv')] })
-  input.dispatchEvent(new Event('change'))
+  await chooseFiles(input, new File(['a'], 'a.csv'))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
   return page
 }
@@ -61,12 +57,11 @@ test('a number with a new meaning is pointed out, and a whole group gets one tim
     onChoose: (each: unknown) => chosen.push(each),
   })
   expect(page.querySelector('details:not([open])')!.textContent).toContain('编号10原来是“人力社保”，今后是“文体”')
-  press(page, '整组修改')
+  await within(page).press('整组修改')
   await nextTick()
   const limit = page.querySelector<HTMLSelectElement>('[role=group] select')!
-  limit.value = '3wd'
-  limit.dispatchEvent(new Event('change'))
-  press(page, '更新预览')
+  await enter(limit, '3wd')
+  await within(page).press('更新预览')
   expect(chosen).toEqual([{ ...noChoices(), items: { 10: { limit: '3wd' } } }])
 })
 
@@ -96,7 +91,7 @@ test('a guessed lead is marked, and the categories without a lead are counted an
   const page = newPage()
   mount(page, CategorySheet, { preview: LEADS, choices: noChoices(), busy: false })
   expect(page.textContent).toMatch(/1个类别看不出该由谁负责.*推测：事发地的街道办事处/s)
-  press(page, '只看这些')
+  await within(page).press('只看这些')
   await nextTick()
   expect([page.textContent.includes('杂项'), page.textContent.includes('场馆')]).toEqual([true, false])
 })
@@ -114,7 +109,7 @@ test('the checklist offers the sheet of categories after the list of units', asy
   const page = newPage()
   mount(page, DepartmentsStep)
   expect(page.textContent).toMatch(/导入本区的单位名单\s*导入本区的类别表/)
-  press(page, '导入本区的类别表')
+  await within(page).press('导入本区的类别表')
   await waitFor(() => expect(page.querySelector('[type=file]')).not.toBeNull())
 })
 

@@ -7,14 +7,19 @@ import Decisions from '../src/desk/decisions/Decisions.vue'
 import Hearing from '../src/desk/decisions/Hearing.vue'
 import Vote from '../src/desk/decisions/Vote.vue'
 import NewVote from '../src/desk/decisions/vote/NewVote.vue'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({ default: (_: object, { slots }: SetupContext) => slots.default!() }))
 afterEach(() => vi.dynamicImportSettled())
 
 const showVote = (changes: object, actions: object[] = []) =>
-  show(Vote, { voteId: 'v' }, { '/votes/v': { ...voteView, ...changes }, '/votes/v/actions': { actions } })
+  openAs(
+    'committee',
+    Vote,
+    { voteId: 'v' },
+    { '/votes/v': { ...voteView, ...changes }, '/votes/v/actions': { actions } },
+  )
 
 test.each([
   ['question', false, {}, '可以重新组织表决'],
@@ -38,7 +43,7 @@ test('a roll is made again for the day of its election once an objection to it i
   const vote = { ...voteView, subject: 'election', state: 'roll_published', outcome: null, totals: null, roll }
   const actions = [{ step: 'freeze_roll', lacks: [{ code: 'objection_upheld' }] }, { step: 'request_roll' }]
   const answers = { '/votes/v': vote, '/votes/v/actions': { actions, next: 'freeze_roll' }, '/votes/v/roll': {} }
-  const { says, press, posts } = show(Vote, { voteId: 'v' }, answers)
+  const { says, press, posts } = openAs('committee', Vote, { voteId: 'v' }, answers)
   await says('打开居民档案')
   await press('编制名册')
   await posts(['/votes/v/roll', { as_of: '2037-02-03' }])
@@ -47,7 +52,7 @@ test('a roll is made again for the day of its election once an objection to it i
 test('a correction stays open while the page refreshes', async () => {
   const vote = { ...voteView, state: 'noticed', outcome: null, totals: null }
   const answers = { '/votes/n': vote, '/votes/n/actions': { actions: [{ step: 'correct_notice' }] } }
-  const { page, says, press } = show(Vote, { voteId: 'n' }, answers)
+  const { page, says, press } = openAs('committee', Vote, { voteId: 'n' }, answers)
   await press('更正公告')
   const field = await waitUntil(() => page.querySelector('[type=datetime-local]'))
   vote.title = '改过的标题'
@@ -67,7 +72,9 @@ test('the turnout that a lift needs is shown in its form and during the vote', a
     '/decision-rules': { items: [{ rule }] },
     '/rolls/preview?places=c02': { owners: 12 },
   }
-  await show(NewVote, { matter: { title: '电梯', subject: 'rebuilding', places: [] } }, answers).says(said)
+  await openAs('committee', NewVote, { matter: { title: '电梯', subject: 'rebuilding', places: [] } }, answers).says(
+    said,
+  )
   const roll = { ...voteView.roll, count: 12 }
   await showVote({ state: 'open', outcome: null, roll_kind: 'owners', roll, rule_data: rule }).says(said)
 })
@@ -88,10 +95,11 @@ function showHearing(state: string, action: { step: string; lacks?: object[] }, 
   const answers = {
     '/hearings/h': { ...hearingView, topic_id: 't', report: '多数赞成。', state, led_to },
     '/hearings/h/actions': { state, steps: [], next: action.step, actions: [action, { step: 'to_assembly' }] },
+    '/assemblies/a': { agenda: [] },
     '/hearings/h/steps': { state: 'to_assembly' },
     '/topics/t/course': { proceedings: [assembly], work: [] },
   }
-  return show(Hearing, { hearingId: 'h' }, answers)
+  return openAs('committee', Hearing, { hearingId: 'h' }, answers)
 }
 
 test.each([
@@ -109,10 +117,10 @@ test('a hearing with more people than seats draws lots by the public number', as
 })
 
 test('a hearing whose assembly has decided goes on to its follow-up', async () => {
-  const { page, says, sent } = showHearing('report_published', { step: 'dispatch' }, true)
+  const { page, says, bodies } = showHearing('report_published', { step: 'dispatch' }, true)
   await says('“代表会议”已作出决定')
   page.querySelector<HTMLElement>('.next button')!.click()
-  await waitFor(() => expect(sent()).toMatchObject([{ step: 'to_assembly' }, { step: 'begin_follow_up' }]))
+  await waitFor(() => expect(bodies()).toMatchObject([{ step: 'to_assembly' }, { step: 'begin_follow_up' }]))
 })
 
 test.each([
@@ -125,7 +133,7 @@ test.each([
     '/hearings/drafts?limit=20': { items: [] },
     '/votes?community=c02&limit=20': { items: [{ ...voteView, state }] },
   }
-  const { page, says } = show(Decisions, {}, answers)
+  const { page, says } = openAs('committee', Decisions, {}, answers)
   await says(text)
   expect(page.querySelector('form')).toBeNull()
 })

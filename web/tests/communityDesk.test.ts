@@ -5,8 +5,9 @@ import CanvassForm from '../src/desk/canvass/CanvassForm.vue'
 import OfficeForm from '../src/desk/community/OfficeForm.vue'
 import Draft from '../src/desk/community/report/Draft.vue'
 import Posted from '../src/desk/community/report/Posted.vue'
-import { fill, submit } from './controls'
-import { AT, openPane } from './panes'
+import { within } from './controls'
+import { openAs } from './pages'
+import { AT } from './panes'
 import { waitFor } from './waiting'
 
 const announcement = { announcement_id: 'a', made_at: AT, places: [], persons: 3, text: '今晚停水' }
@@ -17,16 +18,16 @@ test.each([
   ['/announcements/allowances', AllowanceForm, { allowance: { community: 'c' } }, { monthly_texts: 23456 }],
   ['/offices/c', OfficeForm, { office: { code: 'c' } }, { number: '0000-1234567' }],
 ])('a form sends its first field to %s', async (path, component, props, typed) => {
-  const { page, posted } = openPane(component, 'clerk', {}, props)
-  await fill(page, '', String(Object.values(typed)[0]))
-  submit(page)
+  const { page, posted } = openAs('clerk', component, props)
+  await within(page).fill('', String(Object.values(typed)[0]))
+  await within(page).submit()
   await waitFor(() => expect(posted()).toMatchObject([[path, typed]]))
 })
 
 test('a canvass of people is sent with their ages, and without empty questions', async () => {
-  const { page, posted } = openPane(CanvassForm, 'clerk', {}, { like })
-  await fill(page, '年龄从', '80')
-  submit(page)
+  const { page, posted } = openAs('clerk', CanvassForm, { like })
+  await within(page).fill('年龄从', '80')
+  await within(page).submit()
   await waitFor(() => expect(posted()[0]?.[1]).toMatchObject({ questions: ['屋里够暖和'], people: { min_age: 80 } }))
 })
 
@@ -40,40 +41,40 @@ const CONTENT = { title: { zh: '居务报告' }, first_day: '2026-01-01', last_d
 
 function openDraft(role: string) {
   const answers = { '/communities/c/report-draft?year=2026': CONTENT }
-  return openPane(Draft, role, answers, { code: 'c', period: { year: 2026 }, isCorrection: false })
+  return openAs(role, Draft, { code: 'c', period: { year: 2026 }, isCorrection: false }, answers)
 }
 
 test('a clerk saves only the sections that she has edited, and cannot post', async () => {
-  const { page, find, posted } = openDraft('clerk')
-  await fill(page, 'plans', '翻修活动室')
-  submit(page)
+  const { page, findButton, posted } = openDraft('clerk')
+  await within(page).fill('plans', '翻修活动室')
+  await within(page).submit()
   await waitFor(() =>
     expect(posted()[0]?.[1]).toEqual({ year: 2026, texts: [{ subject: 'plans', text: '翻修活动室' }] }),
   )
-  expect(find('公示15天')).toBeUndefined()
+  expect(findButton('公示15天')).toBeUndefined()
 })
 
 test('the committee is shown a phone number before it posts the report', async () => {
   const { page, button, posted } = openDraft('committee')
-  await fill(page, 'plans', '请联系19900000001')
+  await within(page).fill('plans', '请联系19900000001')
   const dialog = page.querySelector('dialog')!
   dialog.showModal = () => {}
   ;(await button('公示15天')).click()
   await waitFor(() => expect(dialog.textContent).toContain('19900000001'))
   expect(posted().map(([path]) => path)).toEqual(['/communities/c/report-draft'])
-  submit(dialog)
+  await within(dialog).submit()
   const texts = [{ text: '清洗了水箱' }, { text: '请联系19900000001' }]
   await waitFor(() => expect(posted()[1]).toMatchObject(['/communities/c/reports', { texts }]))
 })
 
 test('a posted report is printed with its texts, which are withdrawn for a reason', async () => {
   const report = { report_id: 'r', community: 'c', content: CONTENT, posted_at: AT, posted_until: AT }
-  const { page, button, posted } = openPane(Posted, 'committee', {}, { report, isReplaced: false })
+  const { page, button, posted } = openAs('committee', Posted, { report, isReplaced: false })
   window.print = () => {}
   ;(await button('打印张贴')).click()
   await waitFor(() => expect(document.querySelector('.print-out')?.textContent).toContain('清洗了水箱'))
   ;(await button('撤下文字')).click()
-  await fill(page, '理由', '写了私人电话')
-  submit(page)
+  await within(page).fill('理由', '写了私人电话')
+  await within(page).submit()
   await waitFor(() => expect(posted()).toEqual([['/community-reports/r/withdrawal', { reason: '写了私人电话' }]]))
 })

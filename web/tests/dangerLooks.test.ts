@@ -11,6 +11,7 @@ import OwnRows from '../src/phone/CaseRows.vue'
 import PhoneRows from '../src/phone/StaffCaseRows.vue'
 import LockedDangers from '../src/signin/lock/LockedDangers.vue'
 import { highestCertainty } from '../src/ui/danger/certainty'
+import { within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -88,15 +89,11 @@ test('a certain danger takes the place of a possible one, and a press meant for 
 
 test('a rescue is called off only after a question that names its case', async () => {
   const { page, received } = showWith([{ ...SHOCK, number: '101' }, LEAK], DangerAlarm)
-  const button = (name: string) =>
-    waitUntil(() =>
-      [...page.querySelectorAll('button')].find(each => !each.disabled && each.textContent!.includes(name)),
-    )
   const sent = () => received.filter(({ method }) => method === 'POST').map(({ path }) => path.split('/').pop())
-  for (const name of ['确认危险', '按错了']) (await button(name)).click()
+  for (const name of ['确认危险', '按错了']) await within(page).press(name)
   await waitFor(() => expect(page.querySelector('.recall')?.textContent).toContain('101“触电”'))
   expect(sent()).toEqual(['confirmation'])
-  ;(await button('是，撤回救援')).click()
+  await within(page).press('是，撤回救援')
   await waitFor(() => expect(page.textContent).toContain('里点“确认危险”'))
   expect(sent()).toEqual(['confirmation', 'dismissal'])
 })

@@ -5,10 +5,9 @@ import DangerAlarm from '../src/case/alarms/DangerAlarm.vue'
 import { undo } from '../src/case/centre/triageDecisions'
 import DangerQuestion from '../src/case/danger/DangerQuestion.vue'
 import RescuerPhone from '../src/case/danger/RescuerPhone.vue'
-import { use } from './hands'
-import { mount } from './pages'
+import { pressKeys } from './controls'
+import { mount, openAs } from './pages'
 import { fakeServer, json, offline } from './server'
-import { press } from './todos'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/case/centre/CallInDanger.vue', () => ({ __esModule: true, default: () => null }))
@@ -64,21 +63,21 @@ test('a dismissal can be undone, a confirmation is sent at once, and neither key
   mount(page, DangerAlarm)
   const isReady = () => page.querySelector('.main:not([disabled])')
   await waitUntil(isReady)
-  await press('y', 'b', 'b', 'd')
+  await pressKeys('y', 'b', 'b', 'd')
   expect([posted(), undo(), undo()]).toEqual([[], ['gas'], []])
   await waitUntil(isReady)
   expect(page.textContent).not.toContain('已排除')
-  await press('d')
+  await pressKeys('d')
   expect(posted()).toEqual(['/cases/lift/danger/confirmation'])
 })
 
 test('a dismissal that may be meant for the selected report asks which danger it would hit', async () => {
   const answers = { '/desks/dangers': { items: [danger('煤气泄漏', 2)] } }
-  const { says, click, page } = use(DangerAlarm, 'dispatcher', { selectedIds: ['长椅松了'] }, answers)
+  const { says, press, page } = openAs('dispatcher', DangerAlarm, { selectedIds: ['长椅松了'] }, answers)
   await says('这不是您在下方选中的上报')
-  await click('不是危险')
+  await press('不是危险')
   expect([page.querySelector('.which')!.textContent, undo()]).toEqual([expect.stringContaining('煤气泄漏'), []])
-  await click('是，排除这一件')
+  await press('是，排除这一件')
   await waitFor(() => expect(undo()).toEqual(['煤气泄漏']))
 })
 
@@ -87,20 +86,23 @@ test.each([
   [{ denied: true }, '上报人答复：没有'],
   [{ confirms_at: '2099-01-01T00:00:00Z', state: 'reported' }, '自动视为确认'],
 ])('the alarm explains a danger with %o', async (facts, words) => {
-  await use(DangerAlarm, 'dispatcher', {}, { '/desks/dangers': { items: [{ ...danger('晕倒', 2), ...facts }] } }).says(
-    words,
-  )
+  await openAs(
+    'dispatcher',
+    DangerAlarm,
+    {},
+    { '/desks/dangers': { items: [{ ...danger('晕倒', 2), ...facts }] } },
+  ).says(words)
 })
 
 test('a reporter who has said that there is no danger can change her answer', async () => {
-  const { click, sends } = use(DangerQuestion, 'resident', { of: 'c' })
-  await click('没有')
-  await click('改为有危险')
-  await sends(['/cases/c/danger/statement', { in_danger: false }], ['/cases/c/danger/statement', { in_danger: true }])
+  const { press, posts } = openAs('resident', DangerQuestion, { of: 'c' })
+  await press('没有')
+  await press('改为有危险')
+  await posts(['/cases/c/danger/statement', { in_danger: false }], ['/cases/c/danger/statement', { in_danger: true }])
 })
 
 test('the rescuer’s duty number can be dialled', async () => {
   const props = { department: 'YJJ', community: 'c02', name: '应急管理局' }
   const answers = { '/duty-phones': { phones: { YJJ: '010-12345678' } } }
-  await use(RescuerPhone, 'dispatcher', props, answers).says('应急管理局值班电话 010-12345678')
+  await openAs('dispatcher', RescuerPhone, props, answers).says('应急管理局值班电话 010-12345678')
 })

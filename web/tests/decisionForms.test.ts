@@ -26,7 +26,7 @@ import HandoverForm from '../src/elections/office/HandoverForm.vue'
 import PostRow from '../src/elections/office/PostRow.vue'
 import PostsForm from '../src/elections/round/PostsForm.vue'
 import { places } from '../src/session/session'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -39,7 +39,7 @@ const ASSEMBLIES = {
 }
 const vote = { ...voteView, vote_id: 'v', community: 'c02' }
 
-async function pickElectors({ fill, press }: ReturnType<typeof show>, label: string, names = NAMES) {
+async function pickElectors({ fill, press }: ReturnType<typeof openAs>, label: string, names = NAMES) {
   for (const name of names) {
     await fill(label, name)
     await press(name)
@@ -50,7 +50,7 @@ describe('hens in a courtyard', () => {
   const matter = { title: '院里还能养鸡吗', text: '', places: ['c02-g02-s11'] }
 
   test('are asked about in one form, with at least two options', async () => {
-    const { fill, press, says, posts } = show(NewSmallMatter, { matter }, { '/consultations': {} })
+    const { fill, press, says, posts } = openAs('committee', NewSmallMatter, { matter }, { '/consultations': {} })
     await fill('选项', '不再养')
     await press('发布')
     await says('请至少写两个选项')
@@ -70,7 +70,7 @@ describe('hens in a courtyard', () => {
 
   test('get a poster that shows no counts, and says that this is no vote', async () => {
     window.print = () => {}
-    const { says, press } = show(SmallMatter, { id: 'k', matter: consultation }, {})
+    const { says, press } = openAs('committee', SmallMatter, { id: 'k', matter: consultation })
     await says('1户，占100%')
     await press('打印海报')
     const poster = (await waitUntil(() => document.querySelector('.print-out'))).textContent
@@ -85,7 +85,7 @@ describe('hens in a courtyard', () => {
       '/reference/places?parent=b': { items: [{ code: 'd' }] },
       '/reference/places?parent=d': { items: [{ code: 'h', name_zh: '1单元101' }] },
     }
-    const { page, press, posts } = show(DoorAnswers, { consultation }, answers)
+    const { page, press, posts } = openAs('committee', DoorAnswers, { consultation }, answers)
     const flat = await waitUntil(() => page.querySelectorAll<HTMLElement>('[role=option]')[1])
     flat.click()
     await press('不再养')
@@ -93,7 +93,12 @@ describe('hens in a courtyard', () => {
   })
 
   test('are heard after one more form', async () => {
-    const { fill, press, posts } = show(NewSmallMatter, { matter, isHearing: true }, { '/small-hearings': {} })
+    const { fill, press, posts } = openAs(
+      'committee',
+      NewSmallMatter,
+      { matter, isHearing: true },
+      { '/small-hearings': {} },
+    )
     await fill('地点', '1号楼前')
     await press('发布')
     await posts(['/small-hearings', { ...matter, venue: '1号楼前' }])
@@ -108,7 +113,7 @@ describe('hens in a courtyard', () => {
       agreement: '',
       attended: null,
     }
-    const first = show(RecordForm, { hearing }, {})
+    const first = openAs('committee', RecordForm, { hearing })
     await first.fill('到场人数', '14')
     await first.fill('大家的意见', '清晨鸡叫扰民。')
     await first.press('添加一项')
@@ -116,7 +121,7 @@ describe('hens in a courtyard', () => {
     await first.press('发布')
     await first.says('第1项交办事项：请选择类别')
     first.unmount()
-    const { page } = show(RecordForm, { hearing }, {})
+    const { page } = openAs('committee', RecordForm, { hearing })
     const typed = () => [...page.querySelectorAll('textarea, input')].map(each => (each as HTMLInputElement).value)
     await waitFor(() => expect(typed()).toEqual(expect.arrayContaining(['14', '清晨鸡叫扰民。', '请拆除鸡窝。'])))
   })
@@ -124,10 +129,10 @@ describe('hens in a courtyard', () => {
 
 test('a question with ballot boxes is not counted by itself', async () => {
   const matter = { title: '增设晾衣架', text: '', subject: 'other', places: [] }
-  const { tick, press, sent } = show(NewVote, { matter }, {})
+  const { tick, press, bodies } = openAs('committee', NewVote, { matter })
   await tick('设票箱，当众计票')
   await press('编制名册，去设置票箱')
-  expect(await waitUntil(() => sent().find(body => 'mode' in (body as object)))).toMatchObject({
+  expect(await waitUntil(() => bodies().find(body => 'mode' in (body as object)))).toMatchObject({
     mode: 'secret',
     automatic: false,
   })
@@ -138,12 +143,12 @@ describe('an election of representatives', () => {
   const drafted = { '/votes': { vote_id: 'n', state: 'draft' }, '/votes/n': { vote_id: 'n', state: 'draft' } }
 
   test('begins as a secret vote of the chosen electors', async () => {
-    const { fill, tick, press, sent } = show(RepresentativesForm, {}, drafted)
+    const { fill, tick, press, bodies } = openAs('committee', RepresentativesForm, {}, drafted)
     await fill('应选人数', '4')
     await tick('每户一票')
     await press('发起选举并公布名册')
     const draft = { subject: 'election', office: 'representatives', seats: 4, roll_kind: 'households', mode: 'secret' }
-    expect(await waitUntil(() => sent()[0])).toMatchObject(draft)
+    expect(await waitUntil(() => bodies()[0])).toMatchObject(draft)
   })
 
   test('keeps all else when its seats are corrected', async () => {
@@ -164,24 +169,24 @@ describe('an election of representatives', () => {
   })
 
   test('needs more candidates than seats', async () => {
-    const { press, says, sent } = show(Nomination, { vote: election }, {})
+    const { press, says, bodies } = openAs('committee', Nomination, { vote: election })
     await press('公布候选人')
     await says('请至少提名5人')
-    expect(sent()).toEqual([])
+    expect(bodies()).toEqual([])
   })
 
   test('adds its winners to the register', async () => {
-    const { press, posts } = show(AddElected, { voteId: 'v', isCommittee: false }, {})
+    const { press, posts } = openAs('committee', AddElected, { voteId: 'v', isCommittee: false })
     await press('把当选人加入居民代表名册')
     await posts(['/representatives/elected', { vote_id: 'v' }])
   })
 
   test('has a run-off for the seats that are left', async () => {
     const undecided = { ...election, title: '代表选举', run_off: { seats: 1, rule: 'CN-2026.run_off' } }
-    const { press, sent } = show(NextRoundForm, { vote: undecided }, drafted)
+    const { press, bodies } = openAs('committee', NextRoundForm, { vote: undecided }, drafted)
     await press('发起另行选举')
     const draft = { subject: 'run_off', run_off_of: 'v', title: '代表选举（另行选举）' }
-    expect(await waitUntil(() => sent()[0])).toMatchObject(draft)
+    expect(await waitUntil(() => bodies()[0])).toMatchObject(draft)
   })
 })
 
@@ -190,9 +195,9 @@ describe('an election committee', () => {
   const election = { ...electionDesk, election_id: 'e', community: 'c02', stage: 'preparing', seats, candidates: [] }
   const answers = { '/electors/search': ELECTORS, '/assemblies?community=c02&limit=100': ASSEMBLIES }
   const showToChair = () =>
-    show(Committee, { election: { ...election, presides: true, is_chair: true } }, answers, 'resident')
+    openAs('resident', Committee, { election: { ...election, presides: true, is_chair: true } }, answers)
 
-  async function unfold({ page }: ReturnType<typeof show>, label: string) {
+  async function unfold({ page }: ReturnType<typeof openAs>, label: string) {
     const summary = await waitUntil(() =>
       [...page.querySelectorAll('summary')].find(each => each.textContent.includes(label)),
     )
@@ -202,7 +207,7 @@ describe('an election committee', () => {
   }
 
   test('is recorded with the assembly that chose it', async () => {
-    const form = show(CommitteeForm, { community: 'c02' }, answers)
+    const form = openAs('committee', CommitteeForm, { community: 'c02' }, answers)
     await form.fill('推选他们的会议', 'a')
     await pickElectors(form, '添加成员')
     await form.press('登记选举委员会')
@@ -210,7 +215,7 @@ describe('an election committee', () => {
   })
 
   test('is replaced by the district without an assembly', async () => {
-    const form = show(CommitteeForm, { community: 'c02', election }, answers, 'dispatcher')
+    const form = openAs('dispatcher', CommitteeForm, { community: 'c02', election }, answers)
     await pickElectors(form, '添加成员')
     await form.press('改选选举委员会')
     await form.posts(['/elections/e/committee', { assembly_id: null, members: NAMES }])
@@ -234,7 +239,7 @@ describe('an election committee', () => {
 
   test('sends a mobile box to the electors whom it names', async () => {
     const items = [{ name: '中心', kind: 'polling_place', places: [], named: [] }]
-    const form = show(BoxPlan, { vote, desk: { items } }, answers)
+    const form = openAs('committee', BoxPlan, { vote, desk: { items } }, answers)
     await form.press('添加流动票箱')
     await form.fill('流动票箱名称', '上门票箱')
     await pickElectors(form, '添加需要上门的选民', ['赵敏'])
@@ -244,7 +249,9 @@ describe('an election committee', () => {
 
   test('adds voting by phone to its notice, for a reason', async () => {
     const times = { polls_open_at: '2037-02-03T08:00:00+08:00', closes_at: '2037-02-03T17:00:00+08:00' }
-    const { tick, fill, press, posts } = show(NoticeForm, { vote: { ...vote, ...times, state: 'noticed' } }, {})
+    const { tick, fill, press, posts } = openAs('committee', NoticeForm, {
+      vote: { ...vote, ...times, state: 'noticed' },
+    })
     await tick('此前也可以用手机投票')
     await fill('更正的原因', '增加网上投票。')
     await press('更正公告')
@@ -254,7 +261,7 @@ describe('an election committee', () => {
 
   test('corrects the title of its election, and keeps the seats', async () => {
     const called = { ...vote, posts: [{ post: 'member', seats: 2 }] }
-    const { fill, press, posts } = show(PostsForm, { election, vote: called }, {})
+    const { fill, press, posts } = openAs('committee', PostsForm, { election, vote: called })
     await fill('选举名称', '第十二届居委会选举')
     await press('保存更正')
     await posts(['/elections/e/posts', { title: '第十二届居委会选举', deputies: 0, members: 2 }])
@@ -262,7 +269,7 @@ describe('an election committee', () => {
 
   test('is complained of to the district, whose list has what waits for its answer', async () => {
     const round = { ...vote, election_id: 'e' }
-    const { fill, press, posts } = show(OwnObjectionForm, { vote: round, about: 'conduct' }, {}, 'resident')
+    const { fill, press, posts } = openAs('resident', OwnObjectionForm, { vote: round, about: 'conduct' })
     await fill('发生了什么', '有人代填选票。')
     await press('提交')
     await posts(['/votes/v/complaints', { text: '有人代填选票。' }])
@@ -272,7 +279,7 @@ describe('an election committee', () => {
   })
 
   test('loses its election when the district calls it off', async () => {
-    const { fill, press, posts } = show(CallOffForm, { electionId: 'e' }, {}, 'dispatcher')
+    const { fill, press, posts } = openAs('dispatcher', CallOffForm, { electionId: 'e' })
     await fill('原因', '合并后再选。')
     await press('终止选举')
     await posts(['/elections/e/calling-off', { reason: '合并后再选。' }])
@@ -288,7 +295,7 @@ describe('a new committee', () => {
   function showPost(invite_by: string | null, role: string) {
     const post = { person_id: 'p', name: '司马红梅', post: 'deputy', is_serving: true, invitations: [], invite_by }
     const props = { electionId: 'e', community: 'c02', post, refresh: async () => {} }
-    return show(PostRow, props, { '/elections/e/term/posts/p/invitations': invitation }, role)
+    return openAs(role, PostRow, props, { '/elections/e/term/posts/p/invitations': invitation })
   }
 
   test('gets letters with each post and login', async () => {
@@ -311,7 +318,7 @@ describe('a new committee', () => {
   })
 
   test('has to say what it has not received', async () => {
-    const { page, tick, fill, press, posts } = show(HandoverForm, { electionId: 'e', subject: 'assets' }, {})
+    const { page, tick, fill, press, posts } = openAs('committee', HandoverForm, { electionId: 'e', subject: 'assets' })
     await tick('已如数接收')
     await press('保存')
     await waitUntil(() => page.querySelector('[role=alert]'))
@@ -326,7 +333,7 @@ describe('a new committee', () => {
       '/assemblies?community=c02&limit=20': ASSEMBLIES,
       '/assemblies/a/supervisors': json({ code: 'conflict', title: '', detail: '居委会成员不能担任' }, 409),
     }
-    const form = show(SupervisorsForm, { community: 'c02' }, answers)
+    const form = openAs('committee', SupervisorsForm, { community: 'c02' }, answers)
     await pickElectors(form, '添加成员')
     await form.fill('推选他们的会议', 'a')
     await form.press('保存')
@@ -337,7 +344,7 @@ describe('a new committee', () => {
 
   test('is appraised member by member', async () => {
     const props = { assembly: { assembly_id: 'a', present: 300 }, officers: ['王芳', '李强'], latest: undefined }
-    const { fill, press, posts } = show(AppraisalForm, props, {})
+    const { fill, press, posts } = openAs('committee', AppraisalForm, props)
     await fill('称职', '271')
     await press('保存')
     const members = [

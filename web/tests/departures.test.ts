@@ -3,26 +3,33 @@ import DepartedPersons from '../src/decisions/departures/DepartedPersons.vue'
 import { t } from '../src/decisions/departures/words'
 import RepresentativeList from '../src/desk/decisions/assembly/RepresentativeList.vue'
 import Committees from '../src/desk/organisation/Committees.vue'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 
 afterEach(() => vi.dynamicImportSettled())
 
 test('the register marks the member who has died, and no other', async () => {
   const members = ['a', 'b'].map(person_id => ({ person_id, seat: 'representative' }))
   const register = { members, former: [], departures: { b: 'died' } }
-  const { page, says } = show(RepresentativeList, {}, { '/representatives': register, '/people/names': { items: [] } })
+  const { page, says } = openAs(
+    'committee',
+    RepresentativeList,
+    {},
+    { '/representatives': register, '/people/names': { items: [] } },
+  )
   await says(t.representatives)
   const marked = [...page.querySelectorAll('.attendees li')].map(row => row.textContent.includes(t.departures.died))
   expect(marked).toEqual([false, true])
 })
 
 test('the organisers read who has died and what to do about it', async () => {
-  const { says } = show(DepartedPersons, { persons: [{ name: '赵小军', named_as: 'holder', departure: 'died' }] }, {})
+  const { says } = openAs('committee', DepartedPersons, {
+    persons: [{ name: '赵小军', named_as: 'holder', departure: 'died' }],
+  })
   for (const text of ['赵小军', t.departures.died, t.advice.holder]) await says(text)
 })
 
 test('a supervisor who has left is named on the page of the committees', async () => {
   const departed_supervisors = [{ community: 'c02', name: '孙桂芳', departure: 'moved_away' }]
-  const { says } = show(Committees, {}, { '/committee-terms': { items: [], departed_supervisors } })
+  const { says } = openAs('committee', Committees, {}, { '/committee-terms': { items: [], departed_supervisors } })
   for (const text of ['孙桂芳', t.departures.moved_away]) await says(text)
 })

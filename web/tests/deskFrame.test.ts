@@ -10,9 +10,9 @@ import { unreadCount } from '../src/notifications/unread'
 import { lazyPage, navigate, wideScreen } from '../src/router/router'
 import { account, renewing, signIn } from '../src/session/session'
 import SignIn from '../src/signin/SignIn.vue'
-import { click, fill, submit } from './controls'
-import { mount } from './pages'
-import { AT, openPane, press } from './panes'
+import { pressKeys, within } from './controls'
+import { mount, openAs } from './pages'
+import { AT } from './panes'
 import { fakeServer, json, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -41,10 +41,10 @@ test('a grid worker at a desk can go back to reporting', () => {
 
 test('the frame marks the open section and its tab, and ? leads to the manual', async () => {
   navigate('/desk/grids')
-  const { page } = openPane(Frame, 'dispatcher', {}, {})
+  const { page } = openAs('dispatcher', Frame)
   expect(texts(page, 'a.entry')).toEqual(['待办', '案件', '居民', '议事', '数据', '设置', '消息'])
   expect(texts(page, 'nav [aria-current=page]')).toEqual(['设置', '网格'])
-  press('?')
+  pressKeys('?')
   const link = await waitUntil(() => page.querySelector('dialog a'))
   expect(link.getAttribute('href')).toMatch(/^\/public\/manual\/.*grids/)
 })
@@ -52,7 +52,7 @@ test('the frame marks the open section and its tab, and ? leads to the manual', 
 test('a danger shows on any page and in its title, and leads to the alarm', async () => {
   navigate('/desk/cases')
   const items = [{ case_id: 'gas', text: '煤气味', certain: true, reported_at: AT }]
-  const { page } = openPane(PendingDangers, 'dispatcher', { '/desks/dangers': { items } }, {})
+  const { page } = openAs('dispatcher', PendingDangers, {}, { '/desks/dangers': { items } })
   await waitFor(() => expect(texts(page, 'a[href="/desk"] b')).toEqual(['1件生命危险待确认']))
   expect(document.title).toContain('生命危险待确认')
 })
@@ -63,9 +63,9 @@ test('all messages are marked as read, beyond the first page', async () => {
     [first]: { items: [{ message_id: 'a' }], next_cursor: 'more' },
     [`${first}&cursor=more`]: { items: [{ message_id: 'b' }], next_cursor: null },
   }
-  const { page, posted } = openPane(MessagesFrame, 'department', answers, {})
+  const { page, posted } = openAs('department', MessagesFrame, {}, answers)
   unreadCount.value = 2
-  await click(page, '全部标为已读')
+  await within(page).press('全部标为已读')
   await waitFor(() =>
     expect(posted().map(([path]) => path)).toEqual(['a', 'b'].map(id => `/messages/${id}/read?thread=true`)),
   )
@@ -74,17 +74,17 @@ test('all messages are marked as read, beyond the first page', async () => {
 test('a page whose script cannot be fetched says so, and loads again on request', async () => {
   const reload = vi.spyOn(location, 'reload').mockReturnValue()
   const missing = lazyPage(() => Promise.reject(new TypeError('Failed to fetch')))
-  const { page } = openPane({ render: () => h(missing), errorCaptured: () => false }, 'grid_worker', {}, {})
-  await click(page, '重试')
+  const { page } = openAs('grid_worker', { render: () => h(missing), errorCaptured: () => false })
+  await within(page).press('重试')
   expect(page.textContent).toContain('页面没能打开')
   expect(reload).toHaveBeenCalledOnce()
 })
 
 test('signing in is tried again while the system starts', async () => {
-  const { page, posted } = openPane(SignIn, 'clerk', { '/sessions': refusal(503, 'unavailable') }, { unlocks: true })
-  await fill(page, '账号', 'clerk-c02')
-  await fill(page, '密码', 'secret')
-  submit(page)
+  const { page, posted } = openAs('clerk', SignIn, { unlocks: true }, { '/sessions': refusal(503, 'unavailable') })
+  await within(page).fill('账号', 'clerk-c02')
+  await within(page).fill('密码', 'secret')
+  await within(page).submit()
   await waitFor(() => expect(page.textContent).toContain('Title of unavailable'))
   expect(posted()).toHaveLength(4)
 })
@@ -98,9 +98,9 @@ test('what was typed stays while its writer signs in again', async () => {
   const typedInto = await waitUntil(() => page.querySelector('textarea'))
   localStorage.signedInAs = 'staff'
   renewing.value = true
-  await fill(page, '账号', 'me')
-  await fill(page, '密码', 'secret')
-  submit(page)
+  await within(page).fill('账号', 'me')
+  await within(page).fill('密码', 'secret')
+  await within(page).submit()
   await waitUntil(() => !page.querySelector('dialog'))
   expect(page.querySelector('textarea')).toBe(typedInto)
 })

@@ -8,9 +8,10 @@ import dangers from '../../tests/support/answers/intake.open_dangers.json'
 import { refreshAll } from '../src/api/query'
 import { Workbook } from '../src/desk/cases/workbook/workbook'
 import { navigate } from '../src/router/router'
-import { click, fill, find, findField, openApp, says, textsOf, type Answers } from './app'
-import { offline, refusal } from './server'
-import { press, todo } from './todos'
+import { field, fill, find, openApp, press, says, textsOf } from './app'
+import { pressKeys } from './controls'
+import { offline, refusal, type Answers } from './server'
+import { todo } from './todos'
 import { waitFor, waitUntil } from './waiting'
 
 const AT = '2026-03-05T09:00:00Z'
@@ -27,7 +28,7 @@ const offering = (step: string, state: string) => ({ ...caseView, state, actions
 async function download(button: string): Promise<Blob> {
   const saving = vi.spyOn(URL, 'createObjectURL').mockClear().mockReturnValue('#')
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue()
-  await click(button)
+  await press(button)
   return (await waitUntil(() => saving.mock.lastCall))[0] as Blob
 }
 
@@ -40,17 +41,17 @@ test('a dispatcher learns that automatic dispatch has stopped, switches it on, a
     '/automatic-dispatch/cases': { items: [dispatched] },
     [CASE]: offering('correct_category', 'classified'),
   })
-  await click('查看并处理', 'a')
+  await press('查看并处理', 'a')
   await says('最多约25%')
   await says('退回或改派1件')
-  await fill(findField('准确率要求'), '99')
+  await fill('准确率要求', '99')
   await says('达不到这个准确率')
-  await click('开启')
+  await press('开启')
   expect(await app.sent('/automatic-dispatch')).toEqual({ enabled: true, precision_percent: 99 })
-  await press('j')
+  await pressKeys('j')
   await find('button', '更正类别或部门')
-  await press('c')
-  expect((await findField('原因')).value).toBe('自动派单有误，现予以更正。')
+  await pressKeys('c')
+  expect((await field('原因')).value).toBe('自动派单有误，现予以更正。')
 })
 
 test.each([
@@ -58,8 +59,8 @@ test.each([
   ['answered', '不再改派', 0],
 ])('a correction offers another department only until the answer: %s', async (state, hint, fields) => {
   await openDesk(CASE, 'dispatcher', { [CASE]: offering('correct_category', state) })
-  await click('更正类别')
-  await says(hint, 'form')
+  await press('更正类别')
+  await find('form', hint)
   expect(textsOf('[data-field=lead]')).toHaveLength(fields)
 })
 
@@ -70,30 +71,30 @@ test('a phone shows a waiting danger, and one tap does not dismiss it', async ()
   })
   await find('a', '1件生命危险待确认')
   navigate(CASE)
-  await click('不是危险')
+  await press('不是危险')
   await says('确定不是危险吗')
   expect(app.posted()).toEqual([])
-  await click('是，排除这一件')
+  await press('是，排除这一件')
   await app.sent('/danger/dismissal')
 })
 
 test('a dismissal on a phone is asked about, and its undoing outlasts a lost network', async () => {
   const answers: Answers = { '/desks/dangers': { items: [LIFT] }, '/cases/lift/danger/confirmation': offline }
   await openApp('/desk#triage', 'dispatcher', answers)
-  await click('不是危险')
-  await click('是，排除这一件')
-  await click('按错了，改为确认危险')
+  await press('不是危险')
+  await press('是，排除这一件')
+  await press('按错了，改为确认危险')
   await find('.dangers [role=alert]')
   answers['/cases/lift/danger/confirmation'] = {}
-  await click('按错了，改为确认危险')
+  await press('按错了，改为确认危险')
   await says('已确认危险')
 })
 
 test('a dispatcher answers the next danger first, and a double tap does not answer the other', async () => {
   const answers = { '/desks/dangers': { items: [GAS, LIFT] }, '/cases/lift/danger/confirmation': {} }
   const app = await openApp('/desk#triage', 'dispatcher', answers)
-  await click('先看下一件')
-  await says(LIFT.text, '[data-danger]')
+  await press('先看下一件')
+  await find('[data-danger]', LIFT.text)
   const button = await find('[data-danger] .main:not([disabled])')
   const isDisabledAtOnce = new Promise(resolve =>
     new MutationObserver(() => resolve(button.disabled)).observe(button.closest('[data-danger]')!, {
@@ -110,10 +111,10 @@ test('dangers that were answered together keep the names of their places', async
   const open = { items: [GAS, LIFT], names: { [GAS.grid]: { zh: '河边网格' } } }
   const answers = { '/desks/dangers': open, [`${CASE}/danger/dismissal`]: {}, '/cases/lift/danger/dismissal': {} }
   await openDesk('/desk#triage', 'dispatcher', answers)
-  await click('一并答复同类的2件')
+  await press('一并答复同类的2件')
   await find('dialog [type=checkbox]')
   for (const box of document.querySelectorAll<HTMLInputElement>('dialog [type=checkbox]')) if (!box.checked) box.click()
-  await click('不是危险 · 2')
+  await press('不是危险 · 2')
   await waitFor(() => expect(textsOf('dialog li').join()).toMatch(/改为确认危险.*改为确认危险/s))
   Object.assign(open, { items: [{ ...GAS, case_id: 'fire', text: '着火了' }], names: {} })
   refreshAll()
@@ -131,15 +132,15 @@ test('the sidebar and the list count the same reports, and a search needs two ch
     },
     '/desks/triage/search': NONE,
   })
-  await says('130', '[aria-pressed=true]')
+  await find('[aria-pressed=true]', '130')
   await find('.report-pane')
   await waitUntil(() => !document.querySelector('kbd.off'))
-  await press('1')
-  await says('129', '[aria-pressed=true]')
-  await says('待办129', 'nav a')
-  await fill(find('main [type=search]'), '水')
+  await pressKeys('1')
+  await find('[aria-pressed=true]', '129')
+  await find('nav a', '待办129')
+  await fill('main [type=search]', '水')
   await says('至少两个字')
-  await fill(find('main [type=search]'), '喷水')
+  await fill('main [type=search]', '喷水')
   await says('筛选出0件')
   expect(document.body.textContent).not.toContain('至少两个字')
 })
@@ -164,9 +165,9 @@ test('a related case is marked, and is selected only by its own box', async () =
   const app = await openDesk('/desk/cases#q=乱停车', 'dispatcher', { '/cases/table': table })
   expect(await app.sent('/cases/table')).toMatchObject({ related: true })
   await waitFor(() => expect(textsOf('tbody a')).toEqual(['门口乱停车', '相关<b>有车违停']))
-  await click('', 'thead [type=checkbox]')
+  await press('', 'thead [type=checkbox]')
   expect(textsOf('tr.selected mark')).toEqual(['乱停车'])
-  await click('', 'tbody tr:not(.selected) [type=checkbox]')
+  await press('', 'tbody tr:not(.selected) [type=checkbox]')
   expect(textsOf('tr.selected mark')).toEqual(['乱停车', '违停'])
 })
 
@@ -175,9 +176,9 @@ test('the table is filtered by a whole group from the tree of categories', async
   const leaves = Array.from({ length: 400 }, (_, n) => ({ ...category(`${n}`, 'G', `事项${n}`), department: 'CGJ' }))
   const items = [category('A', null, '城市管理'), category('G', 'A', '照明'), ...leaves]
   await openDesk('/desk/cases', 'dispatcher', { '/reference/categories': { items } })
-  await click('', '#filter-category')
-  for (const option of ['城市管理', '照明']) await click(option, '[role=option]')
-  await click('整个分类', '[role=option]:nth-child(n+4)')
+  await press('', '#filter-category')
+  for (const option of ['城市管理', '照明']) await press(option, '[role=option]')
+  await press('整个分类', '[role=option]:nth-child(n+4)')
   await waitFor(() => expect(location.hash).toContain('category=G'))
   expect((await find('#filter-category')).value).toBe('照明')
 })
@@ -186,10 +187,10 @@ test('the next call cannot be typed into a form that is being sent', async () =>
   let answer: (response: Response) => void
   const held = new Promise<Response>(resolve => (answer = resolve))
   await openDesk('/desk/window', 'hotline', { '/people/callers': async () => (await held).clone() })
-  await fill(findField('对方的电话'), '13912345678')
-  await fill(findField('反映什么问题'), '路灯不亮')
-  await click('登记并上报')
-  const text = await findField('反映什么问题')
+  await fill('对方的电话', '13912345678')
+  await fill('反映什么问题', '路灯不亮')
+  await press('登记并上报')
+  const text = await field('反映什么问题')
   await waitFor(() => expect(text.readOnly).toBe(true))
   answer!(refusal(404, 'not_found'))
   await waitFor(() => expect(text.readOnly).toBe(false))
@@ -220,10 +221,10 @@ const SUPERVISED = {
 
 test('a leader finds a supervised case without an order, and changes the instruction', async () => {
   const app = await openDesk('/desk/supervision', 'inspector', SUPERVISED)
-  await click('待中心派遣')
-  await click('修改督办要求')
-  await fill(findField('督办期限'), '2099-01-05')
-  await click('保存')
+  await press('待中心派遣')
+  await press('修改督办要求')
+  await fill('督办期限', '2099-01-05')
+  await press('保存')
   expect(await app.sent('/supervision')).toEqual({ text: '今天派遣。', due_on: '2099-01-05' })
 })
 
@@ -231,8 +232,8 @@ test('a dispatcher answers a supervision among the to-dos', async () => {
   const items = [todo(caseView.case_id, 'supervision', { case_id: caseView.case_id })]
   const app = await openDesk('/desk', 'dispatcher', { ...SUPERVISED, '/desks/todos': { ...NO_TODOS, items } })
   await says('今天派遣')
-  await fill(findField('进展和预计完成时间'), '正在核实')
-  await click('反馈进展')
+  await fill('进展和预计完成时间', '正在核实')
+  await press('反馈进展')
   expect(await app.sent('/supervision/progress')).toEqual({ text: '正在核实' })
 })
 
@@ -255,7 +256,7 @@ test('the page and the dossier say who supervised and why there is no address; n
   const dossier = await (await download('下载案卷')).text()
   for (const each of [...told, '不列入案卷', '不含这一部分']) expect(dossier).toContain(each)
   expect(dossier).not.toContain('已与局长通话')
-  ;(await findField('含内部备注')).click()
+  ;(await field('含内部备注')).click()
   expect(await (await download('下载案卷')).text()).toContain('已与局长通话')
 })
 

@@ -2,19 +2,19 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import ResultWarnings from '../src/case/doubts/ResultWarnings.vue'
 import TaskPane from '../src/desk/triage/TaskPane.vue'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 import { AT, caseView, steps, TODO } from './panes'
 
 vi.mock('../src/desk/inbox/state', () => ({ useInbox: () => ({ list: { rows: [] } }) }))
 afterEach(() => vi.dynamicImportSettled())
 
 const warnings = (changes: object, entry: object, role: string) =>
-  show(ResultWarnings, { view: caseView({ cycle: 1, ...changes }), entries: [{ cycle: 1, ...entry }] }, {}, role)
+  openAs(role, ResultWarnings, { view: caseView({ cycle: 1, ...changes }), entries: [{ cycle: 1, ...entry }] })
 
 function showTask(kind: string, step: string, changes: object) {
   const view = caseView({ actions: steps(step), ...changes })
   const answers = { '/cases/c': view, '/cases/c/timeline': { entries: [] }, '/cases/c/orders': { items: [] } }
-  return show(TaskPane, { todo: { ...TODO, kind } }, answers, 'dispatcher')
+  return openAs('dispatcher', TaskPane, { todo: { ...TODO, kind } }, answers)
 }
 
 test.each([

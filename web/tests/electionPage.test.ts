@@ -11,7 +11,7 @@ import { electionStages, findProgress } from '../src/elections/progress'
 import TakeOfficeForm from '../src/elections/TakeOfficeForm.vue'
 import { takesOnlineBallots } from '../src/phone/decide/myVotes'
 import { localDay } from '../src/time/calendar'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 import { waitFor } from './waiting'
 
 afterEach(() => vi.dynamicImportSettled())
@@ -67,7 +67,7 @@ test('a run-off is contested until the district has answered', () => {
 
 test('having no close relatives is told apart from not having declared', async () => {
   const seats = [true, false].map(has_declared => ({ person_id: `${has_declared}`, has_declared, relatives: [] }))
-  const { says } = show(Committee, { election: { presides: true, seats, members: [], rounds: [] } }, {})
+  const { says } = openAs('committee', Committee, { election: { presides: true, seats, members: [], rounds: [] } })
   await says('已申报：无近亲属')
   await says('尚未申报近亲属')
 })
@@ -75,12 +75,12 @@ test('having no close relatives is told apart from not having declared', async (
 test('the winners take office only after a confirmation', async () => {
   const confirm = vi.fn().mockReturnValueOnce(false).mockReturnValue(true)
   vi.stubGlobal('confirm', confirm)
-  const { page, sent } = show(TakeOfficeForm, { electionId: 'e' }, { '/elections/e/office': {} })
+  const { page, bodies } = openAs('committee', TakeOfficeForm, { electionId: 'e' }, { '/elections/e/office': {} })
   await waitFor(() => {
     page.querySelector('form')!.dispatchEvent(new Event('submit'))
     expect(confirm).toHaveBeenCalledTimes(2)
   })
-  await waitFor(() => expect(sent()).toHaveLength(1))
+  await waitFor(() => expect(bodies()).toHaveLength(1))
 })
 
 test('the timetable has no final result while a run-off is due', () => {
@@ -127,11 +127,11 @@ test.each([
     vote: vote({ vote_id: `v${earliestDay}${isOnline}`, state: 'roll_frozen' }),
     earliest: at(earliestDay, '10:00'),
   }
-  const { page, sent } = show(NoticeForm, props, {})
+  const { page, bodies } = openAs('committee', NoticeForm, props)
   if (isOnline)
     Object.assign(page.querySelector('[type=checkbox]')!, { checked: true }).dispatchEvent(new Event('change'))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  await waitFor(() => expect(sent()).toEqual([{ ...times, confirmed: false }]))
+  await waitFor(() => expect(bodies()).toEqual([{ ...times, confirmed: false }]))
 })
 
 test('a roll that is made again keeps the day of the election', () => {

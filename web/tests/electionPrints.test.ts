@@ -5,13 +5,13 @@ import { nameBesideHome } from '../src/decisions/electors/namesakes'
 import PollingPlaces from '../src/decisions/notice/PollingPlaces.vue'
 import { groupByBuilding } from '../src/decisions/roll/byBuilding'
 import { places } from '../src/session/session'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 
 const textsOf = (page: Element, selector: string) => [...page.querySelectorAll(selector)].map(each => each.textContent)
 
 test('a suffix is set apart from the name, phrase by phrase', () => {
   const name = '王芳（东风1号楼，1970年生）（另选）'
-  const { page } = show(ElectorName, { name }, {})
+  const { page } = openAs('committee', ElectorName, { name })
   expect(page.textContent).toBe(name)
   expect(textsOf(page, 'small')).toEqual(['（东风1号楼，', '1970年生）', '（另选）'])
 })
@@ -46,6 +46,6 @@ test('a notice names the buildings of each polling place, and the remaining ones
     place('building', 'elsewhere')('南苑1号楼'),
   ]
   const boxes = [[], ['g2', '东风4号楼']].map((codes, number) => ({ number, places: codes }))
-  const { page } = show(PollingPlaces, { vote: { place: 'c02' }, boxes }, {})
+  const { page } = openAs('committee', PollingPlaces, { vote: { place: 'c02' }, boxes })
   expect(textsOf(page, 'td + td')).toEqual(['东风1–3、10号楼；以及未列入其他票箱的人', '东风4号楼；平房；西苑1–2号楼'])
 })

@@ -10,7 +10,8 @@ import HousemateNotes from '../src/elections/register/HousemateNotes.vue'
 import CandidatesForm from '../src/elections/round/CandidatesForm.vue'
 import TakeOfficeForm from '../src/elections/TakeOfficeForm.vue'
 import { account } from '../src/session/session'
-import { show } from './committeeDesk'
+import { typeInto, within } from './controls'
+import { openAs } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -38,8 +39,6 @@ const election = {
   ],
   housemates: [pair('甲', '乙'), pair('乙', '甲'), pair('丁', '戊'), pair('戊', '丁'), pair('戊', '主', false)],
 } as unknown as ElectionDesk
-const findButton = (page: Element, label: string) =>
-  [...page.querySelectorAll('button')].find(each => each.textContent.includes(label))
 
 test('article 19: a signing list marks the dead and the lapsed mandate, and says what follows', async () => {
   window.print = () => {}
@@ -51,7 +50,9 @@ test('article 19: a signing list marks the dead and the lapsed mandate, and says
     has_lapsed_proxy: true,
   }
   const answers = { '/places': NOTHING, '/categories': NOTHING, '/votes/v/boxes/signing-list': { items: [line] } }
-  findButton(show(SigningList, { vote, box: {} }, answers).page, '打印签到名册')!.click()
+  within(openAs('committee', SigningList, { vote, box: {} }, answers).page)
+    .findButton('打印签到名册')!
+    .click()
   const sheet = await waitUntil(() => document.querySelector('.print-out'))
   expect(sheet.querySelector('.signing-list > table tbody')!.textContent).toMatch(
     /赵德明【已去世】.孙桂芳\s*委托已失效/,
@@ -61,21 +62,24 @@ test('article 19: a signing list marks the dead and the lapsed mandate, and says
 
 test('article 19: no mandate is printed with a candidate as its proxy', async () => {
   const found = { items: [{ person_id: 'p', name: '赵文斌', home_zh: '', home_en: '', entitlement_id: 'e' }] }
-  const { page, says } = show(
+  const { page, says } = openAs(
+    'committee',
     Mandates,
     { vote: { ...vote, subject: 'election' } },
     { '/votes/v/mandates': NOTHING, '/electors/search': found },
   )
-  expect(findButton(page, '打印委托书')).toBeDefined()
+  expect(within(page).findButton('打印委托书')).toBeDefined()
   const input = page.querySelectorAll<HTMLInputElement>('input:not([type=file])')[1]!
-  Object.assign(input, { value: '赵文斌' }).dispatchEvent(new Event('input'))
-  ;(await waitUntil(() => findButton(page, '赵文斌'))).click()
+  await typeInto(input, '赵文斌')
+  ;(await waitUntil(() => within(page).findButton('赵文斌'))).click()
   await says('赵文斌是候选人，不能接受委托')
-  expect(findButton(page, '打印委托书')).toBeUndefined()
+  expect(within(page).findButton('打印委托书')).toBeUndefined()
 })
 
 test('articles 8 and 15: each pair of housemates is named once, with what follows', () => {
-  const notes = [...show(HousemateNotes, { election }, {}).page.querySelectorAll('p')].map(each => each.textContent)
+  const notes = [...openAs('committee', HousemateNotes, { election }).page.querySelectorAll('p')].map(
+    each => each.textContent,
+  )
   expect(notes).toEqual([
     expect.stringMatching(/戊和主同户.*主须退出/),
     expect.stringMatching(/甲和乙是近亲属.*不能同时/),
@@ -85,14 +89,10 @@ test('articles 8 and 15: each pair of housemates is named once, with what follow
 test('article 15: a refused nomination names the member whose relative the register knows, until he leaves', async () => {
   const candidates = ['甲', '乙'].map(name => ({ person_id: name, name, post: 'member', nominated_by: 'party' }))
   const seats = reactive([{ person_id: 'm', name: '安永和' }])
-  const { page, says } = show(
-    CandidatesForm,
-    {
-      election: { election_id: 'e', community: 'c02', seats, candidates },
-      vote: { ...vote, posts: [{ post: 'member', seats: 1 }] },
-    },
-    {},
-  )
+  const { page, says } = openAs('committee', CandidatesForm, {
+    election: { election_id: 'e', community: 'c02', seats, candidates },
+    vote: { ...vote, posts: [{ post: 'member', seats: 1 }] },
+  })
   fakeServer(() => json({ code: 'conflict', title: '', fields: { member: 'm' } }, 409))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
   await says('候选人中有安永和的近亲属')
@@ -105,7 +105,7 @@ test('article 8: the district alone says which doubtful winners take no office',
   vi.stubGlobal('confirm', () => true)
   expect(listDoubtful({ ...election, follows_register: false })).toEqual([])
   const props = { electionId: 'e', doubtful: listDoubtful(election) }
-  const { page, says, sent } = show(TakeOfficeForm, props, { '/elections/e/office': {} })
+  const { page, says, bodies } = openAs('committee', TakeOfficeForm, props, { '/elections/e/office': {} })
   await says('请区指导中心核实')
   account.value = { roles: ['dispatcher'] } as typeof account.value
   await says('丙不就职')
@@ -113,5 +113,5 @@ test('article 8: the district alone says which doubtful winners take no office',
   expect(ticked.map(each => each.required)).toEqual([false, true, true])
   for (const each of ticked) Object.assign(each, { checked: true }).dispatchEvent(new Event('change'))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  await waitFor(() => expect(sent()).toEqual([{ confirmed: false, left_out: ['乙', '丙'] }]))
+  await waitFor(() => expect(bodies()).toEqual([{ confirmed: false, left_out: ['乙', '丙'] }]))
 })

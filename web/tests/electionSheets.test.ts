@@ -15,7 +15,8 @@ import HandoverList from '../src/elections/office/HandoverList.vue'
 import NoticePrint from '../src/elections/round/NoticePrint.vue'
 import RoundDetails from '../src/elections/round/RoundDetails.vue'
 import { account } from '../src/session/session'
-import { show } from './committeeDesk'
+import { within } from './controls'
+import { openAs } from './pages'
 import { waitUntil } from './waiting'
 
 afterEach(() => vi.dynamicImportSettled())
@@ -38,14 +39,11 @@ const published = {
 const NOTHING = { items: [] }
 const DEADLINE = '2037年1月31日 08:00（网上投票开始）'
 
-const findButton = (page: Element, label: string) =>
-  waitUntil(() => [...page.querySelectorAll('button')].find(each => each.textContent.includes(label)))
-
 /** Press a component's print button, and return the text that is on paper. */
 async function print(component: Component, props: Record<string, unknown>, label: string, answers = {}) {
   window.print = () => {}
-  const { page } = show(component, props, { '/places': NOTHING, '/categories': NOTHING, ...answers })
-  ;(await findButton(page, label)).click()
+  const { page } = openAs('committee', component, props, { '/places': NOTHING, '/categories': NOTHING, ...answers })
+  ;(await within(page).button(label)).click()
   return (await waitUntil(() => document.querySelector('.print-out'))).textContent
 }
 
@@ -62,7 +60,12 @@ function showElection(name: string, changes: object, ...votes: object[]) {
     [`/votes/${vote.vote_id}/actions`, { actions: [] }],
   ])
   const desk = { ...electionDesk, warnings: [], next_round: null, rounds, ...changes }
-  return show(Election, { electionId: name }, { [`/elections/${name}/desk`]: desk, ...Object.fromEntries(answers) })
+  return openAs(
+    'committee',
+    Election,
+    { electionId: name },
+    { [`/elections/${name}/desk`]: desk, ...Object.fromEntries(answers) },
+  )
 }
 
 test('the handover list is printed with the entries in force, its due day and lines to sign', async () => {
@@ -102,11 +105,11 @@ test.each([
   [{ state: 'open' }, `委托登记已于${DEADLINE}截止`],
   [{ state: 'roll_frozen', opens_at: null, online_until: null }, '以网上投票开始的时间为准'],
 ])('in %o the panel of proxies says “%s”', async (changes, text) => {
-  await show(Mandates, { vote: { ...noticed, ...changes } }, {}).says(text)
+  await openAs('committee', Mandates, { vote: { ...noticed, ...changes } }).says(text)
 })
 
 test('whoever allows voting by phone is told that proxies close with its start', async () => {
-  await show(NoticeForm, { vote: noticed }, {}).says('委托登记随即截止')
+  await openAs('committee', NoticeForm, { vote: noticed }).says('委托登记随即截止')
 })
 
 test('whoever begins a run-off is told that proxies do not carry over', async () => {
@@ -119,9 +122,9 @@ test.each([
 ])('after the winners take office, %s prints the report and meets no refusal', async (_, roles) => {
   const election = { ...electionDesk, community: 'c02', stage: 'in_office', presides: false }
   const round = { vote: { ...published, state: 'certified' }, boxes: [], workflow: null }
-  const { page } = show(RoundDetails, { election, round, step: undefined }, {})
+  const { page } = openAs('committee', RoundDetails, { election, round, step: undefined })
   account.value = { ...account.value!, roles } as typeof account.value
-  await findButton(page, '打印结果报告单')
+  await within(page).button('打印结果报告单')
   expect(page.textContent).not.toContain('Title of')
 })
 
@@ -179,9 +182,9 @@ test.each([
 
 test('the district is told that the election committee sees only its answer to an objection', async () => {
   const objections = [{ objection_id: 'o', about: 'result', raised_at: noticed.closes_at }]
-  const { page, says } = show(Objections, { vote: { ...published, objections } }, {})
+  const { page, says } = openAs('committee', Objections, { vote: { ...published, objections } })
   account.value = { ...account.value!, roles: ['dispatcher'] }
-  ;(await findButton(page, '答复异议')).click()
+  ;(await within(page).button('答复异议')).click()
   await says('请写明重新清点哪个票箱')
 })
 

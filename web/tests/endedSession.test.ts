@@ -4,7 +4,7 @@ import NoteForm from '../src/case/NoteForm.vue'
 import OrderPane from '../src/desk/orders/OrderPane.vue'
 import VisitPane from '../src/desk/visits/VisitPane.vue'
 import Window from '../src/desk/window/Window.vue'
-import { openAs } from './byLabel'
+import { openAs } from './pages'
 import { caseView, orderView, steps, TODO } from './panes'
 import { waitFor } from './waiting'
 
@@ -27,14 +27,14 @@ test.each([
   async function open() {
     callAs('me')
     signedOut.value = false
-    const screen = openAs(role, component, ANSWERS, props)
+    const screen = openAs(role, component, props, ANSWERS)
     if (button) await screen.press(button)
     return screen
   }
   const before = await open()
   await before.fill(label, WORDS)
   signedOut.value = true
-  before.close()
+  before.unmount()
   const field = await (await open()).field(label)
   await waitFor(() => expect(field.value).toBe(WORDS))
 })

@@ -4,7 +4,7 @@ import { api } from '../src/api/client'
 import { combinePaging } from '../src/api/paging'
 import { useCustomQuery, useListQuery } from '../src/api/query'
 import Sessions from '../src/phone/me/Sessions.vue'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -30,7 +30,8 @@ test('a late refusal does not remove a newer answer', async () => {
 
 test('failing to sign a lost phone out shows an error', async () => {
   const items = [{ session_id: 's1', device: 'Android', used_at: '2026-01-01T00:00:00Z' }]
-  const { page } = show(Sessions, {}, { '/me/sessions': { items } })
+  const answers = { '/me/sessions': { items }, '/me/sessions/s1': refusal(404, 'not_found') }
+  const { page } = openAs('committee', Sessions, {}, answers)
   ;(await waitUntil(() => page.querySelector('button'))).click()
   await waitFor(() => expect(page.querySelector('[role=alert]')?.textContent).toBeTruthy())
 })

@@ -5,7 +5,7 @@ import Cockpit from '../src/desk/cockpit/Cockpit.vue'
 import Wall from '../src/desk/cockpit/Wall.vue'
 import Report from '../src/desk/report/Report.vue'
 import { account } from '../src/session/session'
-import { click } from './controls'
+import { within } from './controls'
 import RATES from './mainRates.json'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
@@ -95,6 +95,6 @@ test('the report goes back by a week', async () => {
   history.replaceState(null, '', '#unit=week&since=2026-03-09&until=2026-03-16')
   const page = show(Report)
   await waitFor(() => expect(page.textContent).toContain('3月9日至'))
-  await click(page, '上一周')
+  await within(page).press('上一周')
   await waitFor(() => expect(page.textContent).toContain('3月2日至'))
 })

@@ -12,7 +12,7 @@ import ResumeSession from '../src/signin/guest/ResumeSession.vue'
 import SignIn from '../src/signin/SignIn.vue'
 import { allEntries } from '../src/storage/store'
 import { mount } from './pages'
-import { openAs } from './phone'
+import { openOnPhone } from './phone'
 import { offline, refusal } from './server'
 import { waitFor } from './waiting'
 
@@ -35,10 +35,10 @@ test.each([
 ])('a stranger’s report gets a lookup code if %s', async (_, by_phone, anonymous) => {
   const send = vi.fn()
   const answers = { '/sessions/code-delivery': { by_phone }, '/sessions/guests': SESSION }
-  const step = await openAs(null, ContactStep, { anonymous, send }, answers)
+  const step = await openOnPhone(null, ContactStep, { anonymous, send }, answers)
   if (by_phone && !anonymous) {
     await waitFor(() => expect(step.page.querySelector('button:disabled')).toBeNull())
-    await step.tap('不留手机号，直接提交')
+    await step.press('不留手机号，直接提交')
   }
   await waitFor(() => expect(send).toHaveBeenCalledOnce())
   expect(lookupCodes().guest?.code).toBe(CODE)
@@ -47,7 +47,7 @@ test.each([
 test('a stranger who tries again after a lost network is still asked for a phone', async () => {
   const away = refusal(503, 'unavailable')
   const answers: Record<string, object> = { '/sessions/code-delivery': away, '/sessions/guests': away }
-  const step = await openAs(null, ContactStep, { anonymous: false, send: vi.fn() }, answers)
+  const step = await openOnPhone(null, ContactStep, { anonymous: false, send: vi.fn() }, answers)
   await step.says('再试一次')
   answers['/sessions/code-delivery'] = { by_phone: true }
   await step.submit()
@@ -56,7 +56,7 @@ test('a stranger who tries again after a lost network is still asked for a phone
 
 test('a private link opens its reports, and leaves the address bar', async () => {
   navigate('/follow#abcd1234abcd5678')
-  const { sent } = await openAs(null, LookupCodePage, {}, { '/sessions/lookup': SESSION })
+  const { sent } = await openOnPhone(null, LookupCodePage, {}, { '/sessions/lookup': SESSION })
   expect([location.hash, (await sent('/sessions/lookup')).lookup_code]).toEqual(['', 'abcd1234abcd5678'])
   await waitFor(() => expect([path.value, lookupCodes().guest?.code]).toEqual(['/records', CODE]))
 })
@@ -64,8 +64,8 @@ test('a private link opens its reports, and leaves the address bar', async () =>
 test('a private link signs nobody out unasked, and a code that the phone remembers takes one tap', async () => {
   remember('guest')
   navigate('/follow#another')
-  const { sent, tap } = await openAs('resident', LookupCodePage, {}, { '/sessions/lookup': SESSION })
-  await tap('尾号5678')
+  const { sent, press } = await openOnPhone('resident', LookupCodePage, {}, { '/sessions/lookup': SESSION })
+  await press('尾号5678')
   expect(await sent('/sessions/lookup')).toMatchObject({ lookup_code: CODE })
   await waitFor(() => expect(path.value).toBe('/records'))
 })
@@ -74,13 +74,13 @@ test('the codes that a phone remembers can be removed from it', async () => {
   remember('guest')
   navigate('/follow')
   vi.stubGlobal('confirm', () => true)
-  const { page, tap } = await openAs(null, LookupCodePage)
-  await tap('全部清除')
+  const { page, press } = await openOnPhone(null, LookupCodePage)
+  await press('全部清除')
   await waitFor(() => expect([page.textContent.includes('尾号'), lookupCodes()]).toEqual([false, {}]))
 })
 
 test('a guest whose session has ended goes on by her code, unasked', async () => {
-  const { page, sent } = await openAs('resident', () => null, {}, { '/sessions/lookup': SESSION })
+  const { page, sent } = await openOnPhone('resident', () => null, {}, { '/sessions/lookup': SESSION })
   remember(account.value!.account_id)
   mount(page.appendChild(document.createElement('div')), ResumeSession)
   expect(await sent('/sessions/lookup')).toMatchObject({ lookup_code: CODE })
@@ -90,34 +90,34 @@ test('a guest whose session has ended goes on by her code, unasked', async () =>
 test('a guest whose code the server has lost gets a new one, which takes over what waits', async () => {
   vi.spyOn(location, 'assign').mockImplementation(() => {})
   const answers = { '/sessions/lookup': refusal(401, 'wrong_lookup_code'), '/sessions/guests': SESSION }
-  const { page, server, says, tap } = await openAs('resident', () => null, {}, answers)
+  const { page, server, says, press } = await openOnPhone('resident', () => null, {}, answers)
   const { handler } = server
   server.handler = request => (request.path === '/cases' ? offline() : handler(request))
   await enqueue({ kind: 'report', path: '/cases', title: '井盖松了', body: { text: '井盖松了', channel: 'app' } })
   remember(account.value!.account_id)
   mount(page.appendChild(document.createElement('div')), ResumeSession)
   await says('请重新反映一次')
-  await tap('换新查询码')
+  await press('换新查询码')
   await waitFor(() => expect(location.assign).toHaveBeenCalledWith('/records'))
   expect([await allEntries(), Object.keys(lookupCodes())]).toMatchObject([[{ owner: 'guest' }], ['guest']])
 })
 
 test('signing in keeps its step over a reload, and can send a new code', async () => {
   const answers = { '/sessions/code-delivery': { by_phone: true }, '/sessions/codes': { request_id: 'r' } }
-  const first = await openAs(null, SignIn, {}, answers)
-  await first.type('#phone', '13900000001')
+  const first = await openOnPhone(null, SignIn, {}, answers)
+  await first.fill('#phone', '13900000001')
   await first.submit()
   await first.find('#code')
-  first.close()
-  const second = await openAs(null, SignIn, {}, answers)
-  await second.tap('重新获取验证码')
+  first.unmount()
+  const second = await openOnPhone(null, SignIn, {}, answers)
+  await second.press('重新获取验证码')
   await second.says('已重新发送')
   expect(await second.sent('/sessions/codes')).toEqual({ phone: '13900000001' })
 })
 
 test('signing in without a network says so', async () => {
-  const form = await openAs(null, SignIn, {}, { '/sessions/code-delivery': { by_phone: true } })
-  await form.type('#phone', '13900000001')
+  const form = await openOnPhone(null, SignIn, {}, { '/sessions/code-delivery': { by_phone: true } })
+  await form.fill('#phone', '13900000001')
   form.server.handler = offline
   isOffline.value = true
   onTestFinished(() => void (isOffline.value = false))

@@ -6,6 +6,7 @@ import Problems from '../src/desk/cockpit/recurring/Problems.vue'
 import Reports from '../src/desk/community/report/Reports.vue'
 import { wideScreen } from '../src/router/router'
 import { account } from '../src/session/session'
+import { enter } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'
@@ -38,8 +39,7 @@ function show(component: Component, props = {}) {
 test('district staff begin in the busiest community, and then in the one that they chose last', async () => {
   const first = show(Reports).page.querySelector('select')!
   await waitFor(() => expect(first.value).toBe('c2'))
-  first.value = 'c3'
-  first.dispatchEvent(new Event('change'))
+  await enter(first, 'c3')
   const second = show(Reports).page.querySelector('select')!
   await waitFor(() => expect(second.value).toBe('c3'))
 })

@@ -15,7 +15,7 @@ let scope: EffectScope
 let dangers: Ref<number | null>
 
 const wait = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1000)
-const pressKey = () => dispatchEvent(new Event('keydown'))
+const pressKeys = () => dispatchEvent(new Event('keydown'))
 const postpone = () => (locksAt = Date.now() + IDLE_S * 1000)
 
 beforeEach(async () => {
@@ -42,11 +42,11 @@ afterEach(() => {
 test.each([true, false])('typing keeps a desk open and a pause locks it (online: %s)', async isOnline => {
   if (!isOnline) server.handler = offline
   await wait(100)
-  pressKey()
+  pressKeys()
   await wait(100)
   expect(isLocked.value).toBe(false)
   await wait(30)
-  pressKey()
+  pressKeys()
   await wait(10)
   expect([isLocked.value, dangers.value]).toEqual([true, isOnline ? 2 : null])
 })

@@ -8,7 +8,8 @@ import { byUrgency, groupRows } from '../src/desk/inbox/rows'
 import { wideScreen } from '../src/router/router'
 import { useStepTaken } from '../src/steps/taken'
 import { useKeys } from '../src/ui/keys'
-import { inHours, lateTodo, press, showTodos, todo, type World } from './todos'
+import { pressKeys } from './controls'
+import { inHours, lateTodo, showTodos, todo, type World } from './todos'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -68,7 +69,7 @@ test('related kinds share a chip, which narrows the rows, and the sidebar has th
   await list.opens('a')
   expect(list.chips()).toEqual(['全部3', '委托事项1', '议事2'])
   expect(list.texts('output')).toEqual(['3'])
-  list.click('议事')
+  await list.press('议事')
   await list.opens('b')
   expect([list.rows(), location.hash]).toEqual([['b', 'c'], '#vote/b'])
 })
@@ -78,7 +79,7 @@ test('a long list counts the rows that are not loaded, and loads them on demand'
   const list = showTodos(Inbox, { todos })
   await list.opens('0')
   expect([list.chips()[0], list.rows().length]).toEqual(['全部60', 50])
-  list.click('显示更多')
+  await list.press('显示更多')
   await waitFor(() => expect(list.rows()).toHaveLength(60))
 })
 
@@ -97,11 +98,11 @@ test('the next row opens when one is done, and after the last the one above it',
   const world = topics('a', 'b', 'c')
   const list = showTodos(Inbox, world)
   await list.opens('a')
-  await press('j')
+  await pressKeys('j')
   for (const next of ['c', 'a']) {
     await waitUntil(() => list.page.querySelector('textarea'))
     world.todos = world.todos.filter(each => each.key !== list.current())
-    list.click('办完')
+    await list.press('办完')
     await list.opens(next)
   }
   expect(list.page.textContent).toContain('办好了')
@@ -122,7 +123,7 @@ test("a row that leaves after the user's own step is done, and the one after it 
   const world = topics('a', 'b', 'c')
   const list = showTodos(Inbox, world)
   await waitUntil(() => list.page.querySelector('textarea'))
-  list.click('提交结论')
+  await list.press('提交结论')
   world.todos.shift()
   refreshAll()
   await list.opens('b')
@@ -135,16 +136,16 @@ test("a row that leaves after the user's own step is done, and the one after it 
 test('ticked rows are of one kind, and are finished together', async () => {
   const list = showTodos(Inbox, { todos: [...topics('a', 'b').todos, todo('c', 'task', { due_at: inHours(99) })] })
   await list.opens('c')
-  await press('x', 'j', '*')
+  await pressKeys('x', 'j', '*')
   await waitFor(() => expect(list.page.textContent).toContain('一起办'))
   expect(list.page.textContent).toContain('已选2件')
-  list.click('一起办')
+  await list.press('一起办')
   await list.opens('c')
 })
 
 test('a kind without a pane leads to its page with Enter', async () => {
   await showTodos(Inbox, { todos: [todo('h', 'hearing')] }).opens('h')
-  await press('Enter')
+  await pressKeys('Enter')
   expect(location.pathname + location.hash).toBe('/desk/decisions#hearing-h')
 })
 
@@ -161,7 +162,7 @@ test('a link to a matter that is not listed leads to its own page', async () => 
 test('a reload keeps the open row, and stays in the list if that row is done', async () => {
   const first = showTodos(Inbox, topics('a', 'b'))
   await first.opens('a')
-  await press('j')
+  await pressKeys('j')
   first.unmount()
   const second = showTodos(Inbox, topics('a', 'b'), location.hash, history.state as object)
   await second.opens('b')
@@ -172,10 +173,10 @@ test('a reload keeps the open row, and stays in the list if that row is done', a
 test('a second press does not finish the matter that has opened by itself, but a later one does', async () => {
   const list = showTodos(Inbox, topics('a', 'b', 'c'))
   await waitUntil(() => list.page.querySelector('textarea'))
-  await press('y', 'y', 'y')
+  await pressKeys('y', 'y', 'y')
   expect(list.current()).toBe('b')
   await waitFor(async () => {
-    await press('y')
+    await pressKeys('y')
     expect(list.current()).toBe('c')
   })
 })
@@ -183,8 +184,8 @@ test('a second press does not finish the matter that has opened by itself, but a
 test('the ticked rows take a key from the open one', async () => {
   const list = showTodos(Inbox, topics('a', 'b'))
   await waitUntil(() => list.page.querySelector('textarea'))
-  await press('j', 'x', 'k')
+  await pressKeys('j', 'x', 'k')
   await waitFor(() => expect(list.texts('.bulk')[0]).toContain('一起办'))
-  await press('y')
+  await pressKeys('y')
   expect([list.current(), list.texts('.ticked')]).toEqual(['a', []])
 })

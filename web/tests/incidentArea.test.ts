@@ -9,6 +9,7 @@ import IncidentTable from '../src/desk/report/IncidentTable.vue'
 import { communities, nameOfCode } from '../src/district/names'
 import { formatArea } from '../src/incident/area'
 import { account, places } from '../src/session/session'
+import { within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { inHours, lateTodo, todo } from './todos'
@@ -100,7 +101,7 @@ test('the dispatcher ends a roll call with a reason, and sees the number of the 
   mount(page, defineComponent({ render: () => h(RollCallCard, { incident, query } as never) }))
   await waitFor(() => expect(page.textContent).toContain('有1处没有人列入名单'))
   expect(page.textContent).not.toContain('2号楼')
-  ;[...page.querySelectorAll('button')].find(each => each.textContent!.includes('结束排查'))!.click()
+  await within(page).press('结束排查')
   await waitFor(() => expect(document.body.textContent).toMatch(/还有4人未联系上.*结束的原因/))
   expect(factsOf(todo('i', 'roll_call', { count: 4, not_home: 1 }), {})).toContain('1人敲门没人在')
 })

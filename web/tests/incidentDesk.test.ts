@@ -8,7 +8,7 @@ import Proposal from '../src/desk/incidents/running/Proposal.vue'
 import Unjoined from '../src/desk/incidents/Unjoined.vue'
 import { draftName, loadDraft } from '../src/forms/draftStorage'
 import { places } from '../src/session/session'
-import { use } from './hands'
+import { openAs } from './pages'
 import { AT } from './panes'
 import { waitFor } from './waiting'
 
@@ -27,25 +27,30 @@ const view = {
 }
 
 test('the printed report has neither the notes of the staff nor the words of a danger', () => {
-  const printed = use(PrintedReport, 'dispatcher', { view, rollCall: null }).page.textContent
+  const printed = openAs('dispatcher', PrintedReport, { view, rollCall: null }).page.textContent
   expect(printed).toMatch(/正在焊接.*140303-7/s)
   expect(printed).not.toMatch(/电暖器|烧炭/)
 })
 
 test('the night shift leaves a note for the morning', async () => {
-  const { fill, click, sends } = use(Log, 'dispatcher', { view })
+  const { fill, press, posts } = openAs('dispatcher', Log, { view })
   await fill('交接记录', NOTE)
   await waitFor(async () => expect(JSON.stringify(await loadDraft(draftName('incident-note i')))).toContain(NOTE))
-  await click('记下')
-  await sends(['/incidents/i/notes', { text: NOTE }])
+  await press('记下')
+  await posts(['/incidents/i/notes', { text: NOTE }])
 })
 
 test('the reports nearby are added together', async () => {
   const items = ['a', 'b'].map(case_id => ({ case_id, excerpt: '屋里冷' }))
-  const { click, sends } = use(Unjoined, 'dispatcher', { id: 'i' }, { '/incidents/i/reports?unjoined=true': { items } })
-  await click('全选')
-  await click('并入此事件')
-  await sends(['/cases/a/merge', { master: 'i' }], ['/cases/b/merge', { master: 'i' }])
+  const { press, posts } = openAs(
+    'dispatcher',
+    Unjoined,
+    { id: 'i' },
+    { '/incidents/i/reports?unjoined=true': { items } },
+  )
+  await press('全选')
+  await press('并入此事件')
+  await posts(['/cases/a/merge', { master: 'i' }], ['/cases/b/merge', { master: 'i' }])
 })
 
 test('a proposal counts its signed orders, and closing it by a slip loses nothing', async () => {
@@ -55,35 +60,35 @@ test('a proposal counts its signed orders, and closing it by a slip loses nothin
   ] as typeof places.value
   const reports = [true, false].map((signed, id) => ({ case_id: `${id}`, grid: 'g1', community: 'c1', signed }))
   const proposal = { incident_id: 'p', category: '0303', lead: 'GRS', reports }
-  const { click, fill, says, labelled, sends } = use(Proposal, 'dispatcher', { proposal })
-  await click('查看并确认')
+  const { press, fill, says, field, posts } = openAs('dispatcher', Proposal, { proposal })
+  await press('查看并确认')
   await says('其中1件已签收')
   await fill('预计恢复时间', '2099-01-01T10:15')
-  await click('关闭')
-  await click('查看并确认')
-  await waitFor(async () => expect((await labelled('预计恢复时间')).value).toBe('2099-01-01T10:15'))
-  await click('确认并通知居民')
-  await sends(['/incidents', { proposal: 'p', terms: { lead: 'GRS', places: ['g1'] } }])
+  await press('关闭')
+  await press('查看并确认')
+  await waitFor(async () => expect((await field('预计恢复时间')).value).toBe('2099-01-01T10:15'))
+  await press('确认并通知居民')
+  await posts(['/incidents', { proposal: 'p', terms: { lead: 'GRS', places: ['g1'] } }])
 })
 
 test('the lead publishes its progress with a new estimate', async () => {
   const answers = { '/incidents/i/public': { ...view.incident, latest: { text: '正在抢修。' } } }
-  const { click, fill, page, sends } = use(Updates, 'department', { id: 'i', isAnswered: false }, answers)
-  await click('发布进展')
+  const { press, fill, page, posts } = openAs('department', Updates, { id: 'i', isAnswered: false }, answers)
+  await press('发布进展')
   await fill('告诉居民的话', '发现第二处漏点。')
   await fill('预计恢复时间', '2099-01-01T14:30')
   page.querySelector('form')!.requestSubmit()
-  await sends(['/incidents/i/updates', { text: '发现第二处漏点。', estimate: expect.stringMatching(/T(14|06):30/) }])
+  await posts(['/incidents/i/updates', { text: '发现第二处漏点。', estimate: expect.stringMatching(/T(14|06):30/) }])
 })
 
 test('the dispatcher starts a roll call, and looks up who has not been reached', async () => {
   const buildings = [{ code: 'b1', grid: 'g1', not_reached: 1, gone: 0 }]
   const query = { data: ref({ buildings }), error: ref(null), refresh: async () => {} }
   const answers = { '/incidents/i/roll-call/lookup': { items: [{ name: '张三', phone: '13900000001' }] } }
-  const { click, says, sends } = use(RollCallCard, 'dispatcher', { incident: view.incident, query }, answers)
-  await click('发起排查')
+  const { press, says, posts } = openAs('dispatcher', RollCallCard, { incident: view.incident, query }, answers)
+  await press('发起排查')
   await says('网格员已能看到')
-  await click('查看名单')
+  await press('查看名单')
   await says('13900000001')
-  await sends(['/incidents/i/roll-call', undefined], ['/incidents/i/roll-call/lookup', { building: 'b1' }])
+  await posts(['/incidents/i/roll-call', undefined], ['/incidents/i/roll-call/lookup', { building: 'b1' }])
 })

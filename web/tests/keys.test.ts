@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { defineComponent, h, nextTick } from 'vue'
 import { useKeys } from '../src/ui/keys'
 import KeyScope from '../src/ui/KeyScope.vue'
+import { pressKeys } from './controls'
 import { mount } from './pages'
-import { press } from './todos'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -31,6 +31,6 @@ test('a key is free once its owner is gone or turned off', async () => {
   await nextTick()
   gone.unmount()
   vi.runAllTimers()
-  await press('y')
+  await pressKeys('y')
   expect(owners.map(({ handler }) => handler.mock.calls.length)).toEqual([0, 1, 0])
 })

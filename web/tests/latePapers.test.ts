@@ -2,7 +2,8 @@ import { expect, test, vi } from 'vitest'
 import Counts from '../src/desk/decisions/papers/Counts.vue'
 import LateConfirmation from '../src/desk/decisions/papers/LateConfirmation.vue'
 import LateForm from '../src/desk/decisions/papers/LateForm.vue'
-import { show } from './committeeDesk'
+import { typeInto, within } from './controls'
+import { openAs } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
@@ -23,33 +24,28 @@ const BATCH = {
   reason: '流动票箱晚到',
   registered_at: '2026-03-14T10:05:00Z',
 }
-const button = (page: Element, text: string) =>
-  [...page.querySelectorAll('button')].find(each =>
-    (each.getAttribute('aria-label') ?? each.textContent).includes(text),
-  )
 
 function submit(field: HTMLInputElement, text: string) {
-  field.value = text
-  field.dispatchEvent(new Event('input'))
+  typeInto(field, text)
   field.form!.dispatchEvent(new Event('submit'))
 }
 
 async function add(page: Element, address: string) {
   submit(page.querySelector('input[type=search]')!, address)
-  await waitFor(() => expect(button(page, `加入 ${address}`)?.disabled).toBe(false))
-  button(page, `加入 ${address}`)!.click()
-  await waitFor(() => expect(button(page, `去掉 ${address}`)).toBeDefined())
-  await waitFor(() => expect(button(page, '查找')!.disabled).toBe(false))
+  await waitFor(() => expect(within(page).findButton(`加入 ${address}`)?.disabled).toBe(false))
+  within(page).findButton(`加入 ${address}`)!.click()
+  await waitFor(() => expect(within(page).findButton(`去掉 ${address}`)).toBeDefined())
+  await waitFor(() => expect(within(page).findButton('查找')!.disabled).toBe(false))
 }
 
 test('an envelope whose voter has voted is named, and the others go with the same reason', async () => {
-  const { page, says } = show(LateForm, { vote: VOTE }, {})
+  const { page, says } = openAs('committee', LateForm, { vote: VOTE })
   const answers = [json({ code: 'participated', title: '', fields: { entitlement_id: '102' } }, 409), json({})]
   const { received } = fakeServer(() => answers.shift()!)
   for (const address of ['101', '102', '103']) await add(page, address)
   submit(page.querySelector('ol + form input')!, '流动票箱晚到')
   await says('102已经投过票')
-  button(page, '去掉 102')!.click()
+  within(page).findButton('去掉 102')!.click()
   await says('补登2个信封')
   page.querySelector<HTMLInputElement>('ol + form input')!.form!.dispatchEvent(new Event('submit'))
   await waitFor(() => expect(received[1]?.body).toEqual({ entitlement_ids: ['101', '103'], reason: '流动票箱晚到' }))
@@ -58,15 +54,15 @@ test('an envelope whose voter has voted is named, and the others go with the sam
 
 test('a colleague sees the envelopes and confirms them at once', async () => {
   const answers = { '/votes/v/late-papers/b/decision': {} }
-  const { page, says, sent } = show(LateConfirmation, { vote: VOTE, batch: BATCH }, answers)
+  const { page, says, bodies } = openAs('committee', LateConfirmation, { vote: VOTE, batch: BATCH }, answers)
   await says('102室')
-  await waitFor(() => expect(button(page, '确认')?.disabled).toBe(false))
-  button(page, '确认')!.click()
-  await waitFor(() => expect(sent()).toEqual([{ confirmed: true }]))
+  await waitFor(() => expect(within(page).findButton('确认')?.disabled).toBe(false))
+  within(page).findButton('确认')!.click()
+  await waitFor(() => expect(bodies()).toEqual([{ confirmed: true }]))
 })
 
 test('whoever registered them can only withdraw them', async () => {
-  const { page, says } = show(LateConfirmation, { vote: VOTE, batch: { ...BATCH, mine: true } }, {})
+  const { page, says } = openAs('committee', LateConfirmation, { vote: VOTE, batch: { ...BATCH, mine: true } })
   await says('102室')
   expect([...page.querySelectorAll('button')].map(each => each.textContent.trim())).toEqual(['撤回'])
 })
@@ -76,7 +72,7 @@ test('the counts list late envelopes with their reasons, and add up the confirme
     { ...BATCH, stage: 'confirmed', after_opening: true },
     { ...BATCH, batch_id: 'c', stage: 'declined', reason: '来历不明' },
   ]
-  const { says } = show(Counts, { slips: { vote_id: 'v', handed_in: 5, settled: 0, items: [], late } }, {})
+  const { says } = openAs('committee', Counts, { slips: { vote_id: 'v', handed_in: 5, settled: 0, items: [], late } })
   await says('其中补登2')
   await says('补登2个，已确认，当时已开始录票：流动票箱晚到')
   await says('补登2个，未予确认：来历不明')

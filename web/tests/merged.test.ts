@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { nextTick } from 'vue'
 import MergedReports from '../src/case/MergedReports.vue'
+import { typeInto } from './controls'
 import { mount } from './pages'
 
 function show(count: number) {
@@ -32,9 +33,7 @@ test('forty are folded, begin with the odd one out, and are found by their words
   expect(rows()[0]).toMatch(/N130.*与主案不同/)
   const field = page.querySelector('input')!
   for (const wanted of ['路灯', 'n120']) {
-    field.value = wanted
-    field.dispatchEvent(new Event('input'))
-    await nextTick()
+    await typeInto(field, wanted)
     expect(rows()).toEqual([expect.stringContaining('N120')])
   }
 })

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
 import Meeting from '../src/desk/conference/Meeting.vue'
 import Minutes from '../src/desk/conference/Minutes.vue'
-import { click, fill, submit } from './controls'
-import { use } from './hands'
-import { mount } from './pages'
-import { AT, openPane } from './panes'
+import { within } from './controls'
+import { mount, openAs } from './pages'
+import { AT } from './panes'
 import { fakeServer, json } from './server'
 import { waitUntil } from './waiting'
 
@@ -29,13 +28,13 @@ test('a meeting gives an item of its agenda to a department', async () => {
   const items = [{ item_id: 'i', case_id: 'c', number: 'N-1', excerpt: '路灯修了又坏', escalated_at: AT }]
   const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2026-03-20', quorum: true, items }
   const answers = { '/reference/departments': { items: [{ code: 'ZJJ', name_zh: '住建局' }] } }
-  const { page, posted } = openPane(Meeting, 'dispatcher', answers, { meeting, problems: [] })
-  await click(page, '交部门办理')
-  await fill(page, '决议', '由住建局牵头，更换整条线路。')
-  await fill(page, '办完日期', '2099-04-09')
+  const { page, posted } = openAs('dispatcher', Meeting, { meeting, problems: [] }, answers)
+  await within(page).press('交部门办理')
+  await within(page).fill('决议', '由住建局牵头，更换整条线路。')
+  await within(page).fill('办完日期', '2099-04-09')
   page.querySelector<HTMLElement>('.pick .button')!.click()
-  await click(page, '住建局')
-  submit(page)
+  await within(page).press('住建局')
+  await within(page).submit()
   expect(await waitUntil(() => posted()[0])).toMatchObject([
     expect.stringMatching('/m/.*/i/'),
     { lead: 'ZJJ', text: '由住建局牵头，更换整条线路。', due_on: '2099-04-09' },
@@ -44,22 +43,22 @@ test('a meeting gives an item of its agenda to a department', async () => {
 
 test('a committee replies to the notice of a meeting', async () => {
   const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2026-03-02', items: [] }
-  const { click, tick, fill, page, sends } = use(Meeting, 'committee', { meeting, problems: [] })
-  await click('回复是否参加')
+  const { press, tick, fill, page, posts } = openAs('committee', Meeting, { meeting, problems: [] })
+  await press('回复是否参加')
   await tick('是')
   await fill('居委会的意见', '楼前的路坏了半年。')
   page.querySelector('form')!.requestSubmit()
-  await sends(['/conference/meetings/m/replies', { attends: true, text: '楼前的路坏了半年。' }])
+  await posts(['/conference/meetings/m/replies', { attends: true, text: '楼前的路坏了半年。' }])
 })
 
 test('the chair reads the replies, and takes those who said yes as attending', async () => {
   const notes = [{ at: '2026-03-01T01:00:00Z', community: 'c02', attends: true, text: '楼前的路坏了半年。' }]
   const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2026-03-02', items: [], notes }
-  const { says, click, fill, page, sends } = use(Meeting, 'dispatcher', { meeting, problems: [] })
+  const { says, press, fill, page, posts } = openAs('dispatcher', Meeting, { meeting, problems: [] })
   await says('楼前的路坏了半年。')
-  await click('登记到会')
+  await press('登记到会')
   await fill('应到人数', '15')
   await fill('实到人数', '12')
   page.querySelector('form')!.requestSubmit()
-  await sends(['/conference/meetings/m/attendance', { members: 15, present: 12, communities: ['c02'] }])
+  await posts(['/conference/meetings/m/attendance', { members: 15, present: 12, communities: ['c02'] }])
 })

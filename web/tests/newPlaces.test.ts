@@ -6,7 +6,8 @@ import { searchRoll, loadWholeRoll } from '../src/decisions/roll/rollSearch'
 import PlaceFinder from '../src/place/PlaceFinder.vue'
 import { places } from '../src/session/session'
 import { saveLocal } from '../src/storage/store'
-import { show } from './committeeDesk'
+import { typeInto } from './controls'
+import { openAs } from './pages'
 
 const grid = { code: 'g', tier: 'grid', parent: 'c02', name_zh: '第一网格' } as PlaceView
 const building = { code: 'b', tier: 'building', parent: 'g', name_zh: '东风家园1号楼' }
@@ -29,14 +30,13 @@ async function showWithOldPlaces(ageMs = 0) {
     '/homes/search': homes,
     '/rolls/r/names': entries,
   }
-  return show({ render: () => h(PlaceFinder, { among: places.value }) }, {}, answers)
+  return openAs('committee', { render: () => h(PlaceFinder, { among: places.value }) }, {}, answers)
 }
 
 test('a building that was added after the list was stored is found', async () => {
   const { page, says } = await showWithOldPlaces()
   const search = page.querySelector('input')!
-  search.value = '东风'
-  search.dispatchEvent(new Event('input'))
+  await typeInto(search, '东风')
   await says('东风家园1号楼')
 })
 

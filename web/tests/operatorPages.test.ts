@@ -8,7 +8,7 @@ import { createPlot } from '../src/desk/operations/graphs/plot'
 import HealthTables from '../src/desk/operations/HealthTables.vue'
 import ParkedMessages from '../src/desk/operations/ParkedMessages.vue'
 import SignIns from '../src/desk/signIns/SignIns.vue'
-import { openAs } from './byLabel'
+import { openAs } from './pages'
 import { AT } from './panes'
 import { waitFor } from './waiting'
 
@@ -33,7 +33,7 @@ test('an alert names what is affected, since when, and what to do', () => {
     { alert: 'a', urgency: 'open', title: name('无人接收'), advice: name('请打电话'), page: 'away', affected },
   ]
   const onOpen = vi.fn()
-  const { page } = openAs('operator', ActiveAlerts, {}, { state: { ...STATE, problems }, onOpen })
+  const { page } = openAs('operator', ActiveAlerts, { state: { ...STATE, problems }, onOpen })
   expect(page.textContent).toMatch(/无人接收.*自然资源局.*08:30.*起.*请打电话/s)
   page.querySelector('button')!.click()
   expect(onOpen).toHaveBeenCalledWith('away')
@@ -44,7 +44,7 @@ test.each([
   [true, '证书快到期了'],
 ])('a check claims a fault only while its alert fires (%s)', (fires, text) => {
   const alerts = [{ alert: 'a', fires, subject: name('证书有效期'), title: name('证书快到期了') }]
-  expect(openAs('operator', HealthTables, {}, { state: { ...STATE, alerts } }).page.textContent).toContain(text)
+  expect(openAs('operator', HealthTables, { state: { ...STATE, alerts } }).page.textContent).toContain(text)
 })
 
 test('the way of a case says which service handled a message, and how soon', async () => {
@@ -53,8 +53,8 @@ test('the way of a case says which service handled a message, and how soon', asy
   const { fill, press, says } = openAs(
     'operator',
     CaseMessages,
-    { '/operations/cases/Q-7/messages': { items } },
     { state: STATE },
+    { '/operations/cases/Q-7/messages': { items } },
   )
   await fill('案件编号', 'Q-7')
   await press('查看')
@@ -66,8 +66,8 @@ test('a parked message is handled again with a note of what was repaired', async
   const { fill, press, says, sends } = openAs(
     'operator',
     ParkedMessages,
-    { '/operations/parked': { items } },
     { state: STATE },
+    { '/operations/parked': { items } },
   )
   await press('重新处理')
   await fill('修复了什么', '已升级程序')
@@ -77,7 +77,7 @@ test('a parked message is handled again with a note of what was repaired', async
 })
 
 test('without Prometheus the graphs say how to start it', async () => {
-  await openAs('operator', Graphs, { '/operations/graphs': { state: 'not_running', times: [] } }).says(
+  await openAs('operator', Graphs, {}, { '/operations/graphs': { state: 'not_running', times: [] } }).says(
     './qiaotou up --prometheus',
   )
 })
@@ -91,7 +91,7 @@ test('a line is drawn alone when chosen, all graphs follow the cursor, and Enter
     lines: [line('上报'), line('结案')],
   }))
   const answers = { '/operations/graphs': { state: 'ok', times: [1_700_000_000, 1_700_604_800], graphs } }
-  const { page, press, received } = openAs('operator', Graphs, answers)
+  const { page, press, received } = openAs('operator', Graphs, {}, answers)
   await press('结案')
   expect(vi.mocked(createPlot).mock.lastCall![1].lines.map(({ code }) => code)).toEqual(['结案'])
   const values = () => [...page.querySelectorAll('td.value')].map(each => each.textContent).join('')
@@ -107,7 +107,7 @@ test('a line is drawn alone when chosen, all graphs follow the cursor, and Enter
 
 test('failed sign-ins are listed with their cause and address', async () => {
   const items = [{ at: AT, login: 'archivist', outcome: 'wrong_credentials', address: '192.0.2.7', method: 'password' }]
-  const { tick, says, sends } = openAs('operator', SignIns, { '/sign-ins/search': { items } })
+  const { tick, says, sends } = openAs('operator', SignIns, {}, { '/sign-ins/search': { items } })
   for (const text of ['archivist', '账号或密码错误', '192.0.2.7']) await says(text)
   await tick('只看失败的')
   await sends('/sign-ins/search', { failed: false }, { failed: true })
@@ -118,7 +118,7 @@ test.each([
   ['ouyang@district.example', '', 'DELETE'],
 ])('the address for alerts goes from "%s" to "%s"', async (email, typed, method) => {
   const answers = { '/accounts/a/email': { email } }
-  const { field, fill, press, received } = openAs('operator', AccountEmail, answers, { account: { account_id: 'a' } })
+  const { field, fill, press, received } = openAs('operator', AccountEmail, { account: { account_id: 'a' } }, answers)
   expect((await field('电子邮箱')).value).toBe(email)
   await fill('电子邮箱', typed)
   await press('保存')
@@ -137,7 +137,7 @@ const gridsWith = (...standIns: object[]) => ({
 test('a clerk arranges who looks after a grid in an absence, and ends it', async () => {
   vi.stubGlobal('confirm', () => true)
   const answers = { '/grids': gridsWith() }
-  const { page, fill, press, says, sends } = openAs('clerk', Grids, answers)
+  const { page, fill, press, says, sends } = openAs('clerk', Grids, {}, answers)
   await says('2026年1月1日起')
   page.querySelector<HTMLElement>('button[aria-label*=第九网格]')!.click()
   await fill('由谁代管', 'z')
@@ -152,7 +152,7 @@ test('a clerk arranges who looks after a grid in an absence, and ends it', async
 })
 
 test.each(['inspector', 'dispatcher'])('the %s finds who is in charge of a grid, and changes nothing', async role => {
-  const { page, fill, says } = openAs(role, Grids, { '/grids': gridsWith({ ...ZHAO, ...COVER, stands_in: true }) })
+  const { page, fill, says } = openAs(role, Grids, {}, { '/grids': gridsWith({ ...ZHAO, ...COVER, stands_in: true }) })
   await says('第八网格')
   expect(page.querySelector('table button')).toBeNull()
   await fill('网格、社区或人名', '第九')

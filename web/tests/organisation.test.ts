@@ -1,13 +1,14 @@
 import { expect, test, vi } from 'vitest'
-import { defineComponent, nextTick, type Component } from 'vue'
+import { defineComponent, type Component } from 'vue'
 import { url } from '../src/api/routes'
 import Organisation from '../src/desk/organisation/Organisation.vue'
 import Offers from '../src/phone/party/Offers.vue'
 import { account } from '../src/session/session'
 import { localDay } from '../src/time/calendar'
-import { mount } from './pages'
+import { within } from './controls'
+import { mount, newPage } from './pages'
 import { fakeServer, json } from './server'
-import { waitFor, waitUntil } from './waiting'
+import { waitFor } from './waiting'
 
 const frame = vi.hoisted(() => () => ({ default: onlyContent() }))
 vi.mock('../src/desk/Panes.vue', frame)
@@ -28,26 +29,18 @@ function open(component: Component, part: string, role: string, answers: Record<
     const found = Object.entries(answers).find(([start]) => path.startsWith(start))
     return json(method === 'GET' ? (found?.[1] ?? { items: [] }) : {})
   })
-  const page = document.createElement('div')
+  const page = newPage()
   mount(page, component)
-  const find = (selector: string, text: string) =>
-    waitUntil(() => [...page.querySelectorAll<HTMLElement>(selector)].find(each => each.textContent.includes(text)))
+  const { says, press, fill, tick, submit } = within(page)
   const lastSent = () => received.filter(({ method }) => method === 'POST').pop()
   return {
-    says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
-    press: async (text: string) => (await find('button', text)).click(),
+    says,
+    press,
     hasSent: (path: string, body: object) => waitFor(() => expect(lastSent()).toMatchObject({ path, body })),
     /** Fill the form in by its labels, and send it. `true` ticks a box. */
     async submit(typed: Record<string, string | true>) {
-      for (const [text, value] of Object.entries(typed)) {
-        const label = await find('form label', text)
-        const control = (label.querySelector('input') ??
-          page.querySelector(`[id="${label.getAttribute('for')}"]`)) as HTMLInputElement
-        Object.assign(control, value === true ? { checked: true } : { value })
-        for (const event of ['input', 'change']) control.dispatchEvent(new Event(event))
-        await nextTick()
-      }
-      page.querySelector('form')!.dispatchEvent(new Event('submit'))
+      for (const [label, value] of Object.entries(typed)) await (value === true ? tick(label) : fill(label, value))
+      await submit()
     },
   }
 }

@@ -4,7 +4,7 @@ import { RULES } from '../src/decisions/recount/rules'
 import Vote from '../src/desk/decisions/Vote.vue'
 import NewVote from '../src/desk/decisions/vote/NewVote.vue'
 import { acceptsMandates } from '../src/elections/mandates/mandates'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 
 afterEach(() => vi.dynamicImportSettled())
 
@@ -19,7 +19,12 @@ test('物业管理条例 12: only a ticked box chooses the rule with proxies', a
     '/decision-rules': { items: [aRule(PLAIN, 15), aRule(WITH_PROXIES, 16)] },
     '/rolls/preview?places=c02': { owners: 12 },
   }
-  const { page, says } = show(NewVote, { matter: { title: '电梯', subject: 'rebuilding', places: [] } }, answers)
+  const { page, says } = openAs(
+    'committee',
+    NewVote,
+    { matter: { title: '电梯', subject: 'rebuilding', places: [] } },
+    answers,
+  )
   await says('业主可以委托他人投票')
   await says('至少15天')
   const box = page.querySelector<HTMLInputElement>('[type=checkbox]')!
@@ -36,7 +41,7 @@ test('物业管理条例 12: the page of such a vote announces proxies and recor
     '/votes/v/actions': { actions: [] },
     [`/votes/${vote.vote_id}/mandates`]: { items: [{ giver: '赵德明', holder: '钱小军' }] },
   }
-  const { says } = show(Vote, { voteId: 'v' }, answers)
+  const { says } = openAs('committee', Vote, { voteId: 'v' }, answers)
   for (const text of ['每人最多接受3份', '赵德明委托钱小军', '委托人（业主）']) await says(text)
 })
 

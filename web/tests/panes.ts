@@ -1,9 +1,7 @@
-import { onTestFinished, vi } from 'vitest'
+import { vi } from 'vitest'
 import type { Component } from 'vue'
-import { account } from '../src/session/session'
-import { mount } from './pages'
-import { fakeServer, json } from './server'
-import { waitUntil } from './waiting'
+import { openAs } from './pages'
+import type { Answers } from './server'
 
 export const AT = '2026-03-02T01:00:00Z'
 export const TODO = { key: 'c', subject_id: 'c', case_id: 'c', order_id: 'o' }
@@ -37,32 +35,8 @@ export const orderView = (changes: object = {}) => ({
   ...changes,
 })
 
-export const press = (key: string) => document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
-
-/** Open a pane of 待办. `answers` has the server's answers by path, and may be changed later. */
-export function openPane(
-  pane: Component,
-  role: string,
-  answers: Record<string, object>,
-  props: object = { todo: TODO },
-) {
-  account.value = { roles: [role] } as typeof account.value
-  const server = fakeServer(({ path }) => {
-    const answer = answers[path] ?? { items: [], entries: [] }
-    return answer instanceof Response ? answer.clone() : json(answer)
-  })
-  const page = document.body.appendChild(document.createElement('div'))
-  onTestFinished(() => page.remove())
+/** Open a pane of 待办, which calls `onDone` when its work is done. */
+export function openPane(role: string, pane: Component, answers: Answers, props: object = { todo: TODO }) {
   const onDone = vi.fn()
-  const unmount = mount(page, pane, { onDone, ...props })
-  const find = (text: string) => [...page.querySelectorAll('button')].find(each => each.textContent?.includes(text))
-  return {
-    page,
-    unmount,
-    received: server.received,
-    onDone,
-    find,
-    button: (text: string) => waitUntil(() => find(text)),
-    posted: () => server.received.filter(({ method }) => method === 'POST').map(({ path, body }) => [path, body]),
-  }
+  return { ...openAs(role, pane, { onDone, ...props }, answers), onDone }
 }

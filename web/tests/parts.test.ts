@@ -8,7 +8,7 @@ import { district } from '../src/district/district'
 import { departments } from '../src/district/names'
 import ApplyPage from '../src/phone/apply/ApplyPage.vue'
 import { account } from '../src/session/session'
-import { openAs } from './byLabel'
+import { openAs } from './pages'
 import { fakeServer, json, offline } from './server'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -67,9 +67,9 @@ test.each([
 test.each([[[]], [ALL]])('the window and the phone offer applications and care unless unused: %j', unused_parts => {
   sitDown('clerk', unused_parts)
   const answers = { '/district': { unused_parts } }
-  const desk = openAs('clerk', Window, answers).page.textContent
-  const paper = openAs('clerk', PaperActions, answers).page.textContent
-  const phone = openAs('resident', ApplyPage, answers).page.textContent
+  const desk = openAs('clerk', Window, {}, answers).page.textContent
+  const paper = openAs('clerk', PaperActions, {}, answers).page.textContent
+  const phone = openAs('resident', ApplyPage, {}, answers).page.textContent
   const offered = [desk.includes('办事申请：'), paper.includes('守望结对'), phone.includes('办事申请')]
   expect(offered).toEqual(Array(3).fill(!unused_parts.length))
 })

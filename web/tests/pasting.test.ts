@@ -5,7 +5,8 @@ import Window from '../src/desk/window/Window.vue'
 import { uuid } from '../src/lib/uuid'
 import { readChat } from '../src/media/paste/chat'
 import { readClipboard } from '../src/media/paste/clipboard'
-import { openPane } from './panes'
+import { typeInto } from './controls'
+import { openAs } from './pages'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -51,7 +52,7 @@ test('pictures come from files or from the HTML, and never from an address', () 
 
 async function openWindow() {
   callAs(uuid())
-  const pane = openPane(Window, 'hotline', {}, {})
+  const pane = openAs('hotline', Window)
   const notes = await waitUntil(() => pane.page.querySelector('.pasted'))
   const field = pane.page.querySelector<HTMLTextAreaElement>('#text')!
   async function paste(data: DataTransfer, target: Element = field) {
@@ -86,11 +87,11 @@ test('words are kept although they end in the name of a pasted file', () => {
 })
 
 test('the senders are named, and one press removes them', async () => {
-  const { notes, field, paste, find } = await openWindow()
+  const { notes, field, paste, findButton } = await openWindow()
   await paste(clipboard('老李:\n路灯不亮'))
   await paste(clipboard('王姐:\n$& 我家也是'), document.body)
   expect(notes.textContent).toContain('这些像是发言人：老李、王姐。')
-  find('去掉发言人和时间')!.click()
+  findButton('去掉发言人和时间')!.click()
   await nextTick()
   expect([field.value, notes.textContent]).toEqual(['路灯不亮\n$& 我家也是', ''])
 })
@@ -98,17 +99,15 @@ test('the senders are named, and one press removes them', async () => {
 test('the senders of a chat that was edited are still pointed out', async () => {
   const { notes, field, paste } = await openWindow()
   await paste(clipboard('老李:\n路灯不亮'))
-  field.value = '老李:\n南门路灯不亮'
-  field.dispatchEvent(new Event('input', { bubbles: true }))
-  await nextTick()
+  await typeInto(field, '老李:\n南门路灯不亮')
   expect(notes.textContent).toContain('文字里有姓名或号码：老李。')
 })
 
 test('a number within a message stays until it is removed', async () => {
-  const { notes, field, paste, find } = await openWindow()
+  const { notes, field, paste, findButton } = await openWindow()
   await paste(clipboard('漏水，找１３９００００００01'))
   expect(notes.textContent).toContain('13900000001')
-  find('删去')!.click()
+  findButton('删去')!.click()
   await nextTick()
   expect([field.value, notes.textContent]).toEqual(['漏水，找', ''])
 })

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import type { SetupContext } from 'vue'
 import Sheets from '../src/case/petition/Sheets.vue'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 
 vi.mock('../src/case/proceedings/CaseSheet.vue', () => ({
   default: (_: object, { slots }: SetupContext) => slots.default!(),
@@ -11,7 +11,7 @@ function printAnswer(stage: string, report: object) {
   const conclusion = { finding: 'not_upheld', department: 'XFJ', on: '2026-03-09' }
   const view = { case_id: 'c', conclusion_text: '面积与协议一致。', proceeding: { petition: { stage }, conclusion } }
   const caseView = { number: '1', reported_at: '2026-03-02T02:00:00Z', ...report }
-  return show(Sheets, { view, caseView, isAnswered: true }, {}).page.textContent
+  return openAs('committee', Sheets, { view, caseView, isAnswered: true }).page.textContent
 }
 
 test.each(['first', 'review', 'final'])(

@@ -12,8 +12,9 @@ import { enqueue, entries } from '../src/outbox/outbox'
 import Messages from '../src/pages/Messages.vue'
 import Frame from '../src/phone/Frame.vue'
 import OutboxEntries from '../src/phone/OutboxEntries.vue'
+import { chooseFiles } from './controls'
 import { AT, caseView } from './panes'
-import { openAs } from './phone'
+import { openOnPhone } from './phone'
 import { offline, refusal } from './server'
 import { waitFor } from './waiting'
 
@@ -33,27 +34,26 @@ vi.mock('../src/media/voice/recording', async () => {
 const UPLOAD = { '/media': { media_id: 'm' } }
 
 test('a photo follows a report', async () => {
-  const form = await openAs('resident', AddEvidence, { case: caseView() }, UPLOAD)
+  const form = await openOnPhone('resident', AddEvidence, { case: caseView() }, UPLOAD)
   const camera = await form.find('[type=file]')
-  Object.defineProperty(camera, 'files', { value: [new File([], 'lamp.jpg')] })
-  camera.dispatchEvent(new Event('change'))
-  await form.tap('发送')
+  await chooseFiles(camera, new File([], 'lamp.jpg'))
+  await form.press('发送')
   expect(await form.sent('/cases/c/evidence')).toEqual({ evidence: ['m'] })
 })
 
 test('the place of a danger can be spoken', async () => {
-  const form = await openAs('resident', AskPlace, { of: 'c', isMissing: true }, UPLOAD)
-  await form.tap('按住说话')
+  const form = await openOnPhone('resident', AskPlace, { of: 'c', isMissing: true }, UPLOAD)
+  await form.press('按住说话')
   await form.submit()
   expect(await form.sent('/additions')).toEqual({ text: '具体位置：请听录音。', evidence: ['m'] })
 })
 
 test('a waiting report that is deleted is never sent', async () => {
   vi.stubGlobal('confirm', () => true)
-  const list = await openAs('resident', () => h(OutboxEntries, { entries: entries.value }))
+  const list = await openOnPhone('resident', () => h(OutboxEntries, { entries: entries.value }))
   list.server.handler = offline
   await enqueue({ kind: 'report', path: '/cases', title: '写错了', body: { text: '写错了', channel: 'app' } })
-  await list.tap('删除')
+  await list.press('删除')
   await waitFor(() => expect(entries.value).toEqual([]))
 })
 
@@ -62,7 +62,7 @@ test.each([
   [AT, false],
 ])('a report says when it was written only if it has waited on the phone (%s)', async (occurred_at, isSaid) => {
   const view = caseView({ channel: 'app', occurred_at })
-  const { page } = await openAs('grid_worker', Facts, { view, subject: view, names: createNames(() => []) })
+  const { page } = await openOnPhone('grid_worker', Facts, { view, subject: view, names: createNames(() => []) })
   expect(page.textContent.includes('填写于')).toBe(isSaid)
 })
 
@@ -73,12 +73,12 @@ test('a refused applicant reads the way of appeal', async () => {
     actions: [],
     proceeding: { application, conclusion: { finding: 'refused', department: 'MZJ' } },
   }
-  const panel = await openAs('resident', Panel, { view, caseView: caseView({ mine: true }), order: undefined })
+  const panel = await openOnPhone('resident', Panel, { view, caseView: caseView({ mine: true }), order: undefined })
   await panel.says('申请行政复议')
 })
 
 test('a refused list says why, and not that the phone is offline', async () => {
-  const list = await openAs('resident', Messages)
+  const list = await openOnPhone('resident', Messages)
   await list.find('[data-empty]')
   list.server.handler = () => refusal(429, 'too_many_requests')
   refreshAll()
@@ -88,7 +88,7 @@ test('a refused list says why, and not that the phone is offline', async () => {
 
 test('a flood of dangers is grouped with the unique one first, and a group is dismissed at once', async () => {
   const dangers = ['着火了1', '着火了2', '煤气味'].map((text, index) => ({ case_id: `c${index}`, text, grid: 'g' }))
-  const list = await openAs('dispatcher', OverLimitDangers, { dangers, nameOf: String })
+  const list = await openOnPhone('dispatcher', OverLimitDangers, { dangers, nameOf: String })
   await list.says(/煤气味.*1件.*着火了1.*2件/s)
   ;(await list.find('li:last-child button', '不是危险')).click()
   await list.sent('/c1/danger/dismissal')
@@ -96,7 +96,7 @@ test('a flood of dangers is grouped with the unique one first, and a group is di
 })
 
 test('a full phone says that the page must stay open, and asks before it closes', async () => {
-  const frame = await openAs('resident', Frame)
+  const frame = await openOnPhone('resident', Frame)
   frame.server.handler = offline
   vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError')

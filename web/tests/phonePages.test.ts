@@ -4,9 +4,9 @@ import sample from '../../tests/support/answers/intake.case_view.json'
 import offices from '../../tests/support/answers/registry.offices.json'
 import { navigate, path } from '../src/router/router'
 import Sheet from '../src/ui/Sheet.vue'
-import { click, fill, find, findField, neverAnswered, openApp, says, textsOf, type Answers } from './app'
+import { field, fill, find, neverAnswered, openApp, press, says, textsOf } from './app'
 import { mount } from './pages'
-import { offline, refusal } from './server'
+import { offline, refusal, type Answers } from './server'
 import { waitFor, waitUntil } from './waiting'
 
 const CASE = `/cases/${sample.case_id}`
@@ -22,32 +22,32 @@ const herCase = (step: string, state: string, fields: object = {}): Answers => (
 test('an objection takes only taps', async () => {
   const app = await openApp(CASE, 'resident', herCase('add_text', 'answered', { danger: true }))
   await find('a', '119')
-  for (const button of ['修错了或没修好', '修错地方了', '请再来看看', '告诉区指导中心']) await click(button)
+  for (const button of ['修错了或没修好', '修错地方了', '请再来看看', '告诉区指导中心']) await press(button)
   expect(await app.sent('/additions')).toMatchObject({ text: expect.stringContaining('修错地方了。请再来看看。') })
 })
 
 test('a confidential objection is not promised to the grid worker', async () => {
   await openApp(CASE, 'resident', herCase('add_text', 'answered', { confidential: true }))
-  await click('修错了或没修好')
+  await press('修错了或没修好')
   await find('button', '告诉区指导中心')
   expect((await find('.object')).textContent).not.toContain('网格员')
 })
 
 test('a bad rating takes only taps', async () => {
   const app = await openApp(CASE, 'resident', herCase('record_satisfied', 'checked'))
-  await click('没有解决', 'label')
-  for (const button of ['还没修好', '发送']) await click(button)
+  await press('没有解决', 'label')
+  for (const button of ['还没修好', '发送']) await press(button)
   expect(JSON.stringify(await app.sent('/visits/dissatisfied'))).toContain('还没修好')
 })
 
 test('an objection that was never sent is offered at the rating', async () => {
   const answers = herCase('add_text', 'answered')
   const app = await openApp(CASE, 'resident', answers)
-  await click('修错了或没修好')
-  await fill(findField('哪里没修好'), '5单元还黑着')
+  await press('修错了或没修好')
+  await fill('哪里没修好', '5单元还黑着')
   Object.assign(answers, herCase('record_satisfied', 'checked'))
   app.reopen()
-  for (const button of ['5单元还黑着', '发送']) await click(button)
+  for (const button of ['5单元还黑着', '发送']) await press(button)
   expect(JSON.stringify(await app.sent('/visits/dissatisfied'))).toContain('5单元还黑着')
 })
 
@@ -55,7 +55,7 @@ test('a danger in added words is confirmed, with the emergency numbers', async (
   const added = { position: 3, step: 'add_text', at: new Date().toISOString(), role: 'reporter' }
   const entries = [{ ...added, detail: { text: '有煤气味', danger_id: 'new' } }]
   await openApp(CASE, 'resident', { ...herCase('add_text', 'answered'), [`${CASE}/timeline`]: { entries } })
-  await says('已按险情上报', 'a[href="/cases/new"]')
+  await find('a[href="/cases/new"]', '已按险情上报')
   await find('a', '119')
 })
 
@@ -65,7 +65,7 @@ test('one tap says that a danger is at home', async () => {
     '/me/home': { items: ['3号楼', '3号楼1单元101'].map(name => ({ code: name, name_zh: name })) },
     [`${CASE}/additions`]: offline,
   })
-  await click('就在我家')
+  await press('就在我家')
   expect(JSON.stringify(await app.sent('/additions'))).toContain('具体位置：3号楼1单元101')
   await says('位置还没有送达：3号楼1单元101')
 })
@@ -73,14 +73,14 @@ test('one tap says that a danger is at home', async () => {
 test('the warning of an earlier danger is not taken for the latest report', async () => {
   const items = [VIEW, { ...VIEW, case_id: 'gas', state: 'in_progress', step: 3, danger: true }]
   await openApp('/records', 'resident', { '/cases': { items } })
-  await says('此前上报的险情', '.emergency')
+  await find('.emergency', '此前上报的险情')
 })
 
 test('a tap that undoes the automatic secrecy is pointed out', async () => {
   await openApp('/report', 'resident')
-  await fill(find('#text'), '隔壁有违建')
+  await fill('#text', '隔壁有违建')
   await says('这条上报会为您保密')
-  await click('', '[role=switch]')
+  await press('', '[role=switch]')
   await says('现在没有保密')
   expect(document.body.textContent).not.toContain('这条上报会为您保密')
 })
@@ -94,28 +94,28 @@ test('the home is filled in unless another building is named, it must stay unkno
   })
   const showsFlat = (isShown: boolean) => waitFor(() => expect(textsOf('#place-row')[0]!.includes('101')).toBe(isShown))
   for (const text of ['我家漏水', '我家对面六栋漏水', '我家五栋漏水']) {
-    await fill(find('#text'), text)
+    await fill('#text', text)
     await showsFlat(!text.includes('六栋'))
   }
-  await click('', '#more-row')
-  for (const choice of [await find('[role=switch]'), await findField('替')]) {
+  await press('', '#more-row')
+  for (const choice of [await find('[role=switch]'), await field('替')]) {
     await showsFlat(true)
     choice.click()
     await showsFlat(false)
     choice.click()
   }
   await showsFlat(true)
-  await click('', '#place-row')
-  await click('清除')
-  await fill(find('#text'), '我家门口积水很深')
+  await press('', '#place-row')
+  await press('清除')
+  await fill('#text', '我家门口积水很深')
   await showsFlat(false)
 })
 
 test('a danger at somebody else’s is sent without a place, and says so', async () => {
   const app = await openApp('/report', 'resident', { '/me': { account: RESIDENT }, '/cases': { case_id: 'c' } })
-  await click('', '#more-row')
-  for (const label of ['替', '生命危险']) (await findField(label)).click()
-  await click('', 'form button.main')
+  await press('', '#more-row')
+  for (const label of ['替', '生命危险']) (await field(label)).click()
+  await press('', 'form button.main')
   expect(await app.sent('/cases')).toMatchObject({ elsewhere: true })
 })
 
@@ -142,20 +142,24 @@ test('a crew without the reporter’s number gets those of the grid and the serv
     [`/department${address}/contact`]: () => refusal(409, 'no_phone'),
     [`/offices/${sample.grid}`]: offices,
   })
-  await click('查看上报人电话')
+  await press('查看上报人电话')
   await waitFor(() => expect(textsOf('.call a[href^="tel:"]')).toHaveLength(2))
 })
 
 test('a household shows its own unsent visit, so that it is not recorded twice', async () => {
-  await openApp('/', 'grid_worker', new Proxy({}, { get: (_, route) => (route === '/me' ? undefined : offline) }))
+  await openApp(
+    '/',
+    'grid_worker',
+    new Proxy({}, { get: (_, route) => (String(route).endsWith('/me') ? undefined : offline) }),
+  )
   for (const household of ['h101', 'h102']) {
     navigate(`/diary/${household}`)
-    await fill(find('#heard'), '家里都好')
-    await click('', '.last .main')
+    await fill('#heard', '家里都好')
+    await press('', '.last .main')
     await waitUntil(() => path.value === '/')
   }
   navigate('/diary/h101')
-  await says('这户已有1条日志', 'a[href="/diary"]')
+  await find('a[href="/diary"]', '这户已有1条日志')
 })
 
 test('each page of a doorway leads a visitor back to it, not to the sign-in', async () => {
@@ -171,9 +175,9 @@ test('each page of a doorway leads a visitor back to it, not to the sign-in', as
 // Last, since its request never ends.
 test('the advice about gas stays while the report is on its way', async () => {
   const app = await openApp('/report', 'resident', { '/me': { account: RESIDENT }, '/cases': neverAnswered })
-  await fill(find('#text'), '天然气跑气了')
-  await click('', 'form button.main')
+  await fill('#text', '天然气跑气了')
+  await press('', 'form button.main')
   await app.sent('/cases')
-  await says('正在发送', 'h1, h2')
+  await find('h1, h2', '正在发送')
   await find('.emergency .advice')
 })

@@ -5,7 +5,7 @@ import voteView from '../../tests/support/answers/governance.vote_view.json'
 import { refreshAll } from '../src/api/query'
 import Vote from '../src/phone/decide/Vote.vue'
 import { navigate } from '../src/router/router'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 import { refusal } from './server'
 
 vi.mock('../src/phone/Frame.vue', () => ({ default: (_: object, { slots }: SetupContext) => slots.default!() }))
@@ -23,7 +23,7 @@ function showVote(changes: object, items: object[] = [{ entitlement_id: 'e' }]) 
     [`${path}/entitlements`]: { items, box: 'polls_open_at' in changes ? 1 : null },
     [`${path}/boxes`]: { items: [{ number: 1, name: '社区活动室', kind: 'polling_place' }] },
   }
-  const shown = show(Vote, {}, answers, 'resident')
+  const shown = openAs('resident', Vote, {}, answers)
   async function cast(option: string, answer: object) {
     answers[`${path}/ballots`] = answer
     await shown.tick(option)

@@ -8,8 +8,8 @@ import { toCategoryItems, toDepartmentItems } from '../src/pickers/items'
 import { categories } from '../src/session/session'
 import { labelItem } from '../src/ui/finder/item'
 import { rankItems } from '../src/ui/finder/ranking'
+import { within } from './controls'
 import { mount } from './pages'
-import { waitUntil } from './waiting'
 
 const group = (code: string, parent: string | null, name: string) =>
   ({ code, parent, name_zh: name, name_en: name }) as CategoryView
@@ -39,12 +39,7 @@ function show(component: typeof CategoryField | typeof CategoryFinder, props: Re
   return page
 }
 
-async function type(page: Element, text: string) {
-  const input = await waitUntil(() => page.querySelector<HTMLInputElement>('[type=search]'))
-  input.value = text
-  input.dispatchEvent(new Event('input'))
-  await nextTick()
-}
+const type = (page: Element, text: string) => within(page).fill('[type=search]', text)
 
 async function press(input: Element | null, key: string) {
   input!.dispatchEvent(new KeyboardEvent('keydown', { key }))

@@ -7,7 +7,7 @@ import { laterCycleName, stateName } from '../src/district/procedures/words'
 import { categories } from '../src/session/session'
 import ActionForm from '../src/steps/ActionForm.vue'
 import { words } from '../src/words/words'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 
 const OF_REPAIRS = /修[好错]|返工|解决|核查|现场/
 const PROCEDURES = ['application', 'dispute', 'petition'] as const
@@ -37,7 +37,7 @@ test.each(PROCEDURES)('the states, orders and timeline of the procedure %s have 
 
 test.each(PROCEDURES)('the procedure %s asks for a rating of the service and nothing else', async procedure => {
   const view = { case_id: procedure, restriction: { procedure }, actions: [{ step: 'record_satisfied' }] }
-  const own = show(ReporterForm, { case: view, lines: [] }, {})
+  const own = openAs('committee', ReporterForm, { case: view, lines: [] })
   await own.says('对这次服务满意吗')
   expect(own.page.querySelectorAll('[name=score]')).toHaveLength(5)
   expect(own.page.textContent).not.toMatch(OF_REPAIRS)
@@ -48,7 +48,7 @@ test.each([
   ['application', false],
 ])('whether the desk asks if the %s is solved: %s', async (procedure, asks) => {
   const view = { case_id: procedure, restriction: { procedure }, actions: [{ step: 'record_satisfied' }] }
-  const { page, says } = show(ActionForm, { view, step: 'record_satisfied' }, {})
+  const { page, says } = openAs('committee', ActionForm, { view, step: 'record_satisfied' })
   await says('记录评价')
   expect(page.textContent.includes('解决了吗')).toBe(asks)
 })
@@ -56,7 +56,7 @@ test.each([
 test('a party can ask for more mediation instead of rating', async () => {
   const actions = [{ step: 'record_satisfied' }, { step: 'record_dissatisfied' }]
   const view = { case_id: 'again', restriction: { procedure: 'dispute' }, actions }
-  const { page, says } = show(ReporterForm, { case: view, lines: [] }, {})
+  const { page, says } = openAs('committee', ReporterForm, { case: view, lines: [] })
   await says('请求再次调解')
   page.querySelector<HTMLElement>('button.plain')!.click()
   await says('还需要办什么')

@@ -8,7 +8,8 @@ import IncidentProgressButton from '../src/incident/IncidentProgressButton.vue'
 import { copyText } from '../src/lib/clipboard'
 import { categories, places } from '../src/session/session'
 import KeyScope from '../src/ui/KeyScope.vue'
-import { caseView, openPane } from './panes'
+import { openAs } from './pages'
+import { caseView } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
 const named = (code: string, name: string, more = {}) => ({ code, name_zh: name, name_en: name, ...more })
@@ -37,15 +38,15 @@ function open(component: Component, role: string, props: object) {
   ] as PlaceView[]
   categories.value = [named('lamp', '路灯'), named('gambling', '赌博')] as CategoryView[]
   // Two cases at once would share their keys.
-  return openPane(
+  return openAs(
+    role,
     () =>
       h(
         'div',
         h(KeyScope, { off: true }, () => h(component, { ...props })),
       ),
-    role,
-    ANSWERS,
     {},
+    ANSWERS,
   )
 }
 
@@ -78,9 +79,9 @@ test.each([
 ])('a %s is offered no line of a case with %j', async (role, changes) => {
   const shown = open(Case, 'dispatcher', { view: caseView(LAMP) })
   await shown.button('复制进展')
-  const { find } = open(Case, role, { view: caseView({ ...LAMP, ...changes }) })
+  const { findButton } = open(Case, role, { view: caseView({ ...LAMP, ...changes }) })
   await vi.dynamicImportSettled()
-  expect(find('复制进展')).toBeUndefined()
+  expect(findButton('复制进展')).toBeUndefined()
 })
 
 test("an incident's line names what is still cut off, and is shown if it cannot be copied", async () => {

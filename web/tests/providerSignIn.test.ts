@@ -1,8 +1,8 @@
 import { expect, test, vi } from 'vitest'
 import { path } from '../src/router/router'
 import { account } from '../src/session/session'
-import { click, fill, find, findField, openApp, says, type Answers } from './app'
-import { json, refusal } from './server'
+import { fill, find, openApp, press, says } from './app'
+import { json, refusal, type Answers } from './server'
 import { waitFor } from './waiting'
 
 const ACCEPT = '/sessions/provider/accept'
@@ -15,25 +15,25 @@ const PROVIDER: Answers = {
 test('staff are sent to the district’s provider', async () => {
   const leave = vi.spyOn(location, 'assign').mockReturnValue()
   await openApp('/', null, PROVIDER)
-  await click('工作人员', 'button, label')
-  await click('用统一身份认证登录')
+  await press('工作人员', 'button, label')
+  await press('用统一身份认证登录')
   await waitFor(() => expect(leave).toHaveBeenCalledWith('/authorize'))
 })
 
 test('who has an app here is asked for its code, and the provider’s code leaves the address', async () => {
   const answers: Answers = { [ACCEPT]: () => refusal(401, 'code_needed') }
   const app = await openApp(CALLBACK, null, answers)
-  await fill(findField('验证码'), '042137')
+  await fill('验证码', '042137')
   expect(location.search).toBe('')
   Object.assign(answers, { [ACCEPT]: INSPECTOR, '/me': INSPECTOR })
-  await click('登录')
+  await press('登录')
   await waitFor(() => expect([path.value, account.value?.account_id]).toEqual(['/', 'zhang']))
   expect(await app.sent(ACCEPT)).toMatchObject({ authorization_code: 'once', state: 'ours', code: '042137' })
 })
 
 test('whom nobody has invited reads the refusal, and is led back', async () => {
   await openApp(CALLBACK, null, { [ACCEPT]: () => refusal(403, 'no_account') })
-  await says('no_account', '[role=alert]')
+  await find('[role=alert]', 'no_account')
   await find('a[href="/"]', '返回登录')
 })
 
@@ -54,7 +54,7 @@ test('the provider unlocks a desk, and leads back to its page', async () => {
   }
   const app = await openApp('/desk/sign-ins', 'inspector', answers, { isWide: true })
   await says('工作台已锁定')
-  await click('用统一身份认证登录')
+  await press('用统一身份认证登录')
   await waitFor(() => expect(leave).toHaveBeenCalled())
   history.pushState(null, '', CALLBACK)
   path.value = location.pathname

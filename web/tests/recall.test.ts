@@ -1,7 +1,8 @@
 /** Starting a recall. */
 import { expect, test } from 'vitest'
 import RecallForm from '../src/desk/decisions/recall/RecallForm.vue'
-import { show } from './committeeDesk'
+import { enter } from './controls'
+import { openAs } from './pages'
 import { waitUntil } from './waiting'
 
 const matter = { title: '罢免', text: '长期不到岗。', subject: 'election', places: [] }
@@ -11,7 +12,8 @@ const posts = [
 ]
 
 test('article 20: a recall offers the members in office, and takes the form of their election', async () => {
-  const { page, says, sent } = show(
+  const { page, says, bodies } = openAs(
+    'committee',
     RecallForm,
     { matter },
     {
@@ -27,15 +29,14 @@ test('article 20: a recall offers the members in office, and takes the form of t
   )
   const select = await waitUntil(() => page.querySelector('select'))
   expect([...select.options].map(each => each.value)).toEqual(['', 'p1'])
-  select.value = 'p1'
-  select.dispatchEvent(new Event('change'))
+  await enter(select, 'p1')
   await says('罢免也由居民代表投票')
   const demand = page.querySelector<HTMLInputElement>('[type=checkbox]')!
   demand.checked = true
   demand.dispatchEvent(new Event('change'))
   await says('已核对书面联名')
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
-  expect(await waitUntil(() => sent()[0])).toMatchObject({
+  expect(await waitUntil(() => bodies()[0])).toMatchObject({
     subject: 'recall',
     recalls: 'p1',
     roll_kind: 'representatives',

@@ -1,7 +1,8 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import '../src/decisions/recount/counter'
 import { navigate } from '../src/router/router'
-import { click, fill, find, openApp, says } from './app'
+import { fill, find, openApp, press, says } from './app'
+import { chooseFiles } from './controls'
 import { askPython } from './python'
 
 interface Bundle {
@@ -29,19 +30,18 @@ beforeEach(() => {
 async function choose(bundle: object) {
   await openApp('/recount', null)
   const input = await find('[type=file]')
-  Object.defineProperty(input, 'files', { value: [new File([JSON.stringify(bundle)], 'bundle.json')] })
-  input.dispatchEvent(new Event('change'))
+  await chooseFiles(input, new File([JSON.stringify(bundle)], 'bundle.json'))
 }
 
 test('an election names who had the votes, and leads to who took office', async () => {
   await choose(election)
-  await says('得票达到当选要求', 'h1')
-  await says('查看结果公告', `a[href="/public/votes/${election.vote.id}"]`)
+  await find('h1', '得票达到当选要求')
+  await find(`a[href="/public/votes/${election.vote.id}"]`, '查看结果公告')
 })
 
 test('an election is shown by post and by box, and says that only sums were checked', async () => {
   await choose(byBox)
-  await says('合计一致：应选3人，2人得票达到当选要求', 'h1')
+  await find('h1', '合计一致：应选3人，2人得票达到当选要求')
   await says('核对的是合计数，不是票箱里的纸质选票')
   const rows = [...(await find('tbody', '委员（应选2人）')).children].map(row => row.textContent)
   expect(rows.find(row => row.includes('张伟'))).toContain('票数达到当选要求')
@@ -51,25 +51,25 @@ test('an election is shown by post and by box, and says that only sums were chec
 
 test('a voter finds what her receipt counts for, and that the notice board differs', async () => {
   await choose(secret)
-  await fill(find('#receipt'), receipt)
-  await fill(find('#digest'), 'ab'.repeat(32))
-  await click('再核对')
-  await says('对不上：公示栏', 'h1')
+  await fill('#receipt', receipt)
+  await fill('#digest', 'ab'.repeat(32))
+  await press('再核对')
+  await find('h1', '对不上：公示栏')
   const choice = { yes: '同意', no: '不同意', abstain: '弃权' }[secret.ballots[0]!.choice[0]!]
   expect((await find('li', '您的回执')).textContent).toContain(`计入了结果：${choice}`)
 })
 
 test('a voter reads why a receipt cannot be looked up', async () => {
   await choose(withSubtotal)
-  await fill(find('#receipt'), 'ab'.repeat(32))
-  await click('再核对')
-  await says('已并入票箱小计', 'li')
-  await says('合计一致：表决通过', 'h1')
+  await fill('#receipt', 'ab'.repeat(32))
+  await press('再核对')
+  await find('li', '已并入票箱小计')
+  await find('h1', '合计一致：表决通过')
 })
 
 test('a file that is no bundle is named as such', async () => {
   await choose({ format: 'other' })
-  await says('这个文件读不出来：这不是表决的公示包。', '[role=alert]')
+  await find('[role=alert]', '这个文件读不出来：这不是表决的公示包。')
 })
 
 test('the code of a poster compares the result with its digest', async () => {
@@ -81,17 +81,17 @@ test('the code of a poster compares the result with its digest', async () => {
 
 test('the address of a vote is enough, and one without a bundle says so', async () => {
   await openApp(`/recount/${secret.vote.id}`, null, PUBLISHED)
-  await says(ADOPTED, 'h1')
-  await click('换一份')
-  await fill(find('#address'), '/votes/00000000-0000-4000-8000-000000000000/bundle')
-  await click('取得并计算')
-  await says('没有取得这次表决的公示包', '[role=alert]')
+  await find('h1', ADOPTED)
+  await press('换一份')
+  await fill('#address', '/votes/00000000-0000-4000-8000-000000000000/bundle')
+  await press('取得并计算')
+  await find('[role=alert]', '没有取得这次表决的公示包')
 })
 
 test('the message that a result is published leads to its recount', async () => {
   const message = { message_id: '1', vote_id: secret.vote.id, template: 'vote.result_published', read: true }
   const items = [{ ...message, text_zh: '正在公示结果。', at: '2026-03-15T00:00:00Z' }]
   await openApp('/messages', 'resident', { ...PUBLISHED, '/messages': { items, unread: 0 } })
-  await click('正在公示结果。')
-  await says(ADOPTED, 'h1')
+  await press('正在公示结果。')
+  await find('h1', ADOPTED)
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { h } from 'vue'
 import Erasures from '../src/case/erasure/Erasures.vue'
 import { findIdentifyingClauses } from '../src/steps/privacyWarning'
-import { openAs } from './byLabel'
+import { openAs } from './pages'
 import { AT } from './panes'
 
 test.each([
@@ -19,7 +19,7 @@ test.each([
 
 function openErasures(...items: object[]) {
   const article = () => h('article', ['邻居小孙摔伤了。', h(Erasures, { caseId: 'c', files: [] })])
-  return openAs('clerk', article, { '/cases/c/erasures': { may_propose: true, items } })
+  return openAs('clerk', article, {}, { '/cases/c/erasures': { may_propose: true, items } })
 }
 
 test('only a passage that stands in the case is proposed for blacking out', async () => {

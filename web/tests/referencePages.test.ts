@@ -9,8 +9,7 @@ import FileImport from '../src/desk/reference/FileImport.vue'
 import HolidayNotice from '../src/desk/reference/HolidayNotice.vue'
 import Reference from '../src/desk/reference/Reference.vue'
 import Letterhead from '../src/district/Letterhead.vue'
-import { openAs } from './byLabel'
-import { mount } from './pages'
+import { mount, openAs } from './pages'
 import { json } from './server'
 import { waitFor } from './waiting'
 
@@ -46,7 +45,7 @@ const REFERENCE = {
   '/accounts': { items: [WORKER], next_cursor: null },
 }
 const FILE = new File(['a'], 'a.csv')
-const open = (component: Component, answers = {}, props = {}) => openAs('operator', component, answers, props)
+const open = (component: Component, answers = {}, props = {}) => openAs('operator', component, props, answers)
 
 function openReference(hash: string, answers = {}) {
   history.replaceState(null, '', `/reference#${hash}`)

@@ -17,7 +17,7 @@ import { t as phoneWords } from '../src/desk/phones/words'
 import DecisionForm from '../src/desk/updates/DecisionForm.vue'
 import { readNames } from '../src/district/names'
 import { places } from '../src/session/session'
-import { openAs } from './byLabel'
+import { openAs } from './pages'
 import { AT } from './panes'
 import { json } from './server'
 import { waitFor } from './waiting'
@@ -26,7 +26,7 @@ const person = { person_id: 'p', name: '司*', phone: '120****0001', household: 
 const CONFIRMED = { state: 'confirmed' }
 
 test('a correction sends what was typed and what is removed, and nothing else', async () => {
-  const { fill, tick, press, bodies } = openAs('clerk', CorrectionForm, {}, { person })
+  const { fill, tick, press, bodies } = openAs('clerk', CorrectionForm, { person })
   await fill('姓名', '司马小禾')
   await tick('去掉电话')
   await fill('更正的原因', '与户口簿核对过了')
@@ -37,19 +37,19 @@ test('a correction sends what was typed and what is removed, and nothing else', 
 
 test('the history of a person says what a field was before', async () => {
   const items = [{ at: AT, earlier: [{ field: 'phone', value: person.phone }, { field: 'facts' }] }]
-  const { says } = openAs('clerk', PersonLog, { '/people/p/corrections': { items } }, { person })
+  const { says } = openAs('clerk', PersonLog, { person }, { '/people/p/corrections': { items } })
   await says('电话原为120****0001修改了基本情况和关怀需求')
 })
 
 test('a death is recorded with its day', async () => {
-  const { fill, press, sends } = openAs('clerk', DeathForm, {}, { person })
+  const { fill, press, sends } = openAs('clerk', DeathForm, { person })
   await fill('死亡日期', '2024-05-01')
   await press('登记去世')
   await sends('/people/p/corrections', { died_on: '2024-05-01' })
 })
 
 test('somebody who leaves the district has no destination', async () => {
-  const { fill, tick, press, bodies } = openAs('clerk', MoveForm, {}, { person })
+  const { fill, tick, press, bodies } = openAs('clerk', MoveForm, { person })
   await tick('迁出本区')
   await fill('从哪天起', '2024-09-01')
   await press('保存')
@@ -66,7 +66,7 @@ test('the page of somebody who moves to another community is left', async () => 
     '/reference/places?parent=c01-g01-s1-d1': { items: [place('c01-g01-s1-d1-h1', 'household')] },
   }
   const onLeft = vi.fn()
-  const { fill, press, sends } = openAs('clerk', MoveForm, answers, { person, onLeft })
+  const { fill, press, sends } = openAs('clerk', MoveForm, { person, onLeft }, answers)
   await readNames(true)
   const home = { 社区: 'c01', 楼栋: 'c01-g01-s1', 单元: 'c01-g01-s1-d1', 户: 'c01-g01-s1-d1-h1' }
   for (const [label, code] of Object.entries(home)) await fill(label, code)
@@ -80,8 +80,8 @@ test('care needs are read on request, and only those that were changed are saved
   const { fill, tick, press, bodies, received } = openAs(
     'clerk',
     PersonFacts,
-    { '/people/p/facts/reveal': facts },
     { person },
+    { '/people/p/facts/reveal': facts },
   )
   expect(received).toEqual([])
   await press('显示基本情况')
@@ -93,7 +93,7 @@ test('care needs are read on request, and only those that were changed are saved
 })
 
 test('a request for deletion is noted in the person’s words', async () => {
-  const { fill, press, sends } = openAs('clerk', DataRequestForm, {}, { person })
+  const { fill, press, sends } = openAs('clerk', DataRequestForm, { person })
   await fill('本人的说明', '已迁往外地')
   await press('登记申请')
   await sends('/people/p/data-requests', { kind: 'deletion', text: '已迁往外地' })
@@ -104,7 +104,7 @@ const ANSWER = '/people/p/data-requests/r/answer'
 
 test('whoever has agreed to a deletion cannot confirm it, nor decline it without a reason', async () => {
   const request = { ...REQUEST, checked_by: 'me' }
-  const { says, press, findButton, bodies } = openAs('clerk', DataRequestAnswer, {}, { request })
+  const { says, press, findButton, bodies } = openAs('clerk', DataRequestAnswer, { request })
   await says('请另一名工作人员复核')
   expect(findButton('确认删除')).toBeUndefined()
   await press('不予办理')
@@ -114,7 +114,7 @@ test('whoever has agreed to a deletion cannot confirm it, nor decline it without
 
 test('a second person confirms a deletion', async () => {
   const props = { request: { ...REQUEST, checked_by: 'clerk' }, onAnswered: vi.fn() }
-  const { press, sends } = openAs('committee', DataRequestAnswer, { [ANSWER]: { state: 'done' } }, props)
+  const { press, sends } = openAs('committee', DataRequestAnswer, props, { [ANSWER]: { state: 'done' } })
   await press('确认删除')
   await sends(ANSWER, { agreed: true })
   await waitFor(() => expect(props.onAnswered).toHaveBeenCalledWith(t.isDeleted, true))
@@ -122,7 +122,7 @@ test('a second person confirms a deletion', async () => {
 
 test('a shop is added to a building, and another is removed', async () => {
   const premises = [{ premises_id: 's', name: '示例理发店', use: 'shop' }]
-  const { fill, tick, press, sends } = openAs('clerk', PremisesList, {}, { building: 'b', premises })
+  const { fill, tick, press, sends } = openAs('clerk', PremisesList, { building: 'b', premises })
   await press('添加场所')
   await fill('场所名称', '示例药店')
   await press('保存')
@@ -134,7 +134,7 @@ test('a shop is added to a building, and another is removed', async () => {
 })
 
 test('a door is renumbered', async () => {
-  const { fill, press, sends } = openAs('clerk', HouseholdChangeForm, {}, { household: 'h', kind: 'door_number' })
+  const { fill, press, sends } = openAs('clerk', HouseholdChangeForm, { household: 'h', kind: 'door_number' })
   await fill('正确的门牌号', '209')
   await press('确认登记')
   await sends('/register-updates', { confirm: true, details: { kind: 'door_number', household: 'h', door: '209' } })
@@ -142,12 +142,7 @@ test('a door is renumbered', async () => {
 
 test('a clerk adds the floor area to a worker’s report of a sale', async () => {
   const details = { kind: 'sale', household: 'h', on: '2026-03-01', owners: [{ name: '买主' }], occupants_leave: false }
-  const { fill, press, sends } = openAs(
-    'clerk',
-    DecisionForm,
-    {},
-    { update: { update_id: 'u', details }, step: 'correct' },
-  )
+  const { fill, press, sends } = openAs('clerk', DecisionForm, { update: { update_id: 'u', details }, step: 'correct' })
   await fill('建筑面积', '68.25')
   await fill('原因', '按产权证补上面积')
   await press('更正并确认')
@@ -161,7 +156,7 @@ test('the question for a new head is answered on the household’s page, without
     '/round/residents/search': { items: [{ person_id: 'p', name: '钱桂花', age: 70 }] },
     '/register-updates/q/confirmation': CONFIRMED,
   }
-  const { tick, press, sends } = openAs('clerk', HouseholdChanges, answers, { household: 'h' })
+  const { tick, press, sends } = openAs('clerk', HouseholdChanges, { household: 'h' }, answers)
   await press('填写')
   await tick('钱桂花')
   await press('确认登记')
@@ -170,7 +165,7 @@ test('the question for a new head is answered on the household’s page, without
 
 test('a number that households share leads to its holders', async () => {
   const answers = { '/phones/shared': { items: [{ phone: person.phone, households: 2, holders: [person] }] } }
-  const { page, says } = openAs('inspector', SharedNumbers, answers)
+  const { page, says } = openAs('inspector', SharedNumbers, {}, answers)
   await says(person.phone)
   expect(page.querySelector('a')!.getAttribute('href')).toBe('/people#p')
 })
@@ -178,7 +173,7 @@ test('a number that households share leads to its holders', async () => {
 test('a number that is not the one on record is not taken as confirmed', async () => {
   const props = { personId: 'p', onDone: vi.fn() }
   const answers = { '/phones/confirmations': json({ code: 'invalid', detail: '与登记的号码不一致' }, 422) }
-  const { fill, press, says } = openAs('inspector', ConfirmPhoneForm, answers, props)
+  const { fill, press, says } = openAs('inspector', ConfirmPhoneForm, props, answers)
   await fill('本人报出的手机号', '12087650002')
   await press(phoneWords.confirm)
   await says('与登记的号码不一致')

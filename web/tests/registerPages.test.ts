@@ -6,7 +6,7 @@ import People from '../src/desk/people/People.vue'
 import { t } from '../src/desk/people/words'
 import { consumePrefill } from '../src/place/prefill'
 import { account, places } from '../src/session/session'
-import { byLabel } from './byLabel'
+import { within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -88,14 +88,11 @@ function open(role: string, hash: string, answers: Record<string, object> = {}) 
   const { received } = fakeServer(({ path }) => json(byPath[path] ?? byPath[path.split('?')[0]!] ?? { items: [] }))
   const page = document.createElement('div')
   mount(page, People, {})
-  const findButton = (text: string) =>
-    [...page.querySelectorAll('button')].find(each => each.textContent?.includes(text))
   return {
     page,
-    findButton,
+    ...within(page),
     received,
     paths: () => received.map(({ path }) => path),
-    says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
   }
 }
 
@@ -202,7 +199,7 @@ test('a person’s page closes before the next one has loaded', async () => {
 test('an empty flat is marked as vacant at once', async () => {
   const empty = { path: TO_HOME, is_carer: true, doors: [DOOR], members: [] }
   const { page, received } = open('clerk', HOME, { [url('/homes/details', { place: HOME })]: empty })
-  await byLabel(page).press(t.markVacant)
+  await within(page).press(t.markVacant)
   await waitFor(() => expect(received.map(({ body }) => body)).toContainEqual({ household: HOME, is_vacant: true }))
 })
 

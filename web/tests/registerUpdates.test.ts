@@ -3,6 +3,7 @@ import { h, nextTick, reactive } from 'vue'
 import UpdateFields from '../src/care/updates/UpdateFields.vue'
 import { checkValues, toValues } from '../src/care/updates/updates'
 import Residents from '../src/phone/residents/Residents.vue'
+import { typeInto } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 
@@ -29,8 +30,7 @@ test('a worker browses her buildings, and finds a newcomer who awaits confirmati
   mount(page, Residents)
   await vi.waitFor(() => expect(page.querySelector('summary')?.textContent).toMatch(/^(11号楼|Building 11)$/))
   const input = page.querySelector('input')!
-  input.value = '马强'
-  input.dispatchEvent(new Event('input'))
+  await typeInto(input, '马强')
   await vi.waitFor(() => expect(page.querySelector('summary')).toBeNull())
   await vi.waitFor(() => expect(page.querySelector('a[href="/residents/h1"]')?.textContent).toContain('马强'))
 })

@@ -11,7 +11,8 @@ import { navigate, path } from '../src/router/router'
 import { account, categories, places } from '../src/session/session'
 import { saveEntries, saveLocal, type Entry } from '../src/storage/store'
 import { setElder } from '../src/ui/elder'
-import { mount } from './pages'
+import { chooseFiles, typeInto, within } from './controls'
+import { mount, newPage } from './pages'
 import { fakeServer, json, offline } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -64,8 +65,7 @@ async function openForm({ isOffline = false, nearby = [] as object[] } = {}) {
     return json({ items: isNamed ? [OTHER] : [] })
   })
   await openOutbox(owner)
-  const page = document.body.appendChild(document.createElement('div'))
-  onTestFinished(() => page.remove())
+  const page = newPage()
   const close = mount(page, Report)
   await waitUntil(() => page.querySelector('#place') && page.querySelector('button.more, .speak, .recorder'))
   const find = (selector: string) => page.querySelector<HTMLInputElement>(selector)!
@@ -75,19 +75,13 @@ async function openForm({ isOffline = false, nearby = [] as object[] } = {}) {
     close,
     server,
     type(text: string) {
-      find('#text').value = text
-      find('#text').dispatchEvent(new Event('input'))
+      typeInto(find('#text'), text)
     },
     showsPlace: (text: string) => waitFor(() => expect(find('#place-row').textContent).toContain(text)),
-    says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
-    async tap(text: string) {
-      const controls = () => [...page.querySelectorAll<HTMLElement>('button, label, [role=option]')]
-      const control = await waitUntil(() => controls().find(each => each.textContent.includes(text)))
-      ;(control.querySelector('input') ?? control).click()
-    },
+    says: within(page).says,
+    press: within(page).press,
     addFiles(...names: string[]) {
-      Object.defineProperty(find('[type=file]'), 'files', { value: names.map(name => new File([], name)) })
-      find('[type=file]').dispatchEvent(new Event('change'))
+      chooseFiles(find('[type=file]'), ...names.map(name => new File([], name)))
     },
     async send(to = '/cases') {
       find('form').dispatchEvent(new Event('submit'))
@@ -140,7 +134,7 @@ test.each(['请为我保密', '就在四矿小区13号楼'])('a scanned doorway 
   navigateWithPrefill('/report', { ...scanned, scanned })
   const form = await openForm()
   form.type('13号楼前面的井盖翘了')
-  await form.tap(choice)
+  await form.press(choice)
   await waitFor(() => expect(form.find('#place-row').textContent).not.toContain('2单元'))
   expect(JSON.stringify(await form.send())).not.toContain('2单元')
 })
@@ -149,9 +143,8 @@ test('a building, a flat and an address are chosen, and sent as one address', as
   const form = await openForm()
   form.type('楼上漏水')
   form.find('#place-row').click()
-  for (const choice of ['选择楼栋', OWN.name_zh, '哪一户', '101']) await form.tap(choice)
-  form.find('#address').value = '厨房'
-  form.find('#address').dispatchEvent(new Event('input'))
+  for (const choice of ['选择楼栋', OWN.name_zh, '哪一户', '101']) await form.press(choice)
+  await typeInto(form.find('#address'), '厨房')
   expect(await form.send()).toMatchObject({ building: 'b5', household: 'h101', address: `${FLAT.name_zh} 厨房` })
 })
 
@@ -161,8 +154,8 @@ test('a photo needs words or a category', async () => {
   await waitUntil(() => form.find('.shot'))
   form.find('form').dispatchEvent(new Event('submit'))
   await form.says('请写几个字，或拍照并选择类别。')
-  await form.tap('类别：')
-  await form.tap('路灯故障')
+  await form.press('类别：')
+  await form.press('路灯故障')
   expect(await form.send()).toMatchObject({ text: '', category: 'lamp', evidence: ['m'] })
 })
 
@@ -176,10 +169,9 @@ test('no file is dropped silently', async () => {
 test('a browser that cannot record says so, and takes a file that is a recording', async () => {
   const form = await openForm()
   await form.says('这个浏览器不能录音')
-  await form.tap('添加录音文件')
+  await form.press('添加录音文件')
   const picker = await waitUntil(() => form.find('[accept^=audio]'))
-  Object.defineProperty(picker, 'files', { value: [new File(['a picture'], 'clear.png', { type: 'image/png' })] })
-  picker.dispatchEvent(new Event('change'))
+  await chooseFiles(picker, new File(['a picture'], 'clear.png', { type: 'image/png' }))
   await form.says('不是能用的录音')
 })
 
@@ -202,17 +194,17 @@ test('a category that was closed meanwhile is left out, with a notice', async ()
 test('a report for somebody else has her number, and not the reporter’s home', async () => {
   navigateWithPrefill('/report', { text: '母亲家门口路灯不亮', theirPhone: '139 0000 0001' })
   const form = await openForm()
-  await form.tap('替别人反映')
+  await form.press('替别人反映')
   expect(await form.send()).toMatchObject({ elsewhere: true, text: expect.stringContaining('联系电话：139 0000 0001') })
 })
 
 test('joining a neighbour’s report keeps her own words until she clears them', async () => {
   const form = await openForm({ nearby: [{ case_id: 'n', distance_m: 20, reported_at: '2026-03-02T01:00:00Z' }] })
   form.type('到处是小广告')
-  await form.tap('我也遇到')
+  await form.press('我也遇到')
   await waitFor(() => expect(entries.value).toMatchObject([{ path: '/cases/n/support', state: 'arrived' }]))
   expect(form.find('#text').value).toBe('到处是小广告')
-  await form.tap('清空')
+  await form.press('清空')
   await waitFor(() => expect(form.find('#text').value).toBe(''))
 })
 
@@ -305,7 +297,7 @@ test('请人代办 opens the form for an errand, without a network too', async (
   navigate('/apply')
   const page = document.createElement('div')
   mount(page, ApplyPage)
-  ;[...page.querySelectorAll('button')].find(each => each.textContent.includes('请人代办'))!.click()
+  await within(page).press('请人代办')
   await waitFor(() => expect(path.value).toBe('/report'))
   const form = await openForm({ isOffline: true })
   await waitFor(() => expect(form.page.textContent).toContain('需要代办什么事'))

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import PeriodPicker from '../src/desk/report/PeriodPicker.vue'
 import Report from '../src/desk/report/Report.vue'
-import { show } from './committeeDesk'
+import { enter } from './controls'
+import { openAs } from './pages'
 import { fakeServer, json } from './server'
 
 const AT = '2026-04-01T00:00:00Z'
@@ -17,7 +18,7 @@ const answerTo = (path: string) => {
 /** Show March, then February; answers to paths with `late` in them never come. */
 async function goBackAMonth(late: string) {
   history.replaceState(null, '', '#unit=month&since=2026-04-01&until=2026-05-01')
-  const { page, says } = show(Report, {}, {})
+  const { page, says } = openAs('committee', Report)
   const back = () => [...page.querySelectorAll('button')].find(each => each.textContent === '上个月')!.click()
   const server = fakeServer(({ path }) => answerTo(path))
   back()
@@ -49,9 +50,8 @@ test('the changes say which days they are compared with', async () => {
 
 test('a period of more than a year is refused with the limit', async () => {
   const modelValue = { unit: 'days', since: '2026-03-01', until: '2026-03-08' }
-  const { page, says } = show(PeriodPicker, { today: '2026-04-01', modelValue }, {})
+  const { page, says } = openAs('committee', PeriodPicker, { today: '2026-04-01', modelValue })
   const first = page.querySelector('input')!
-  first.value = '2001-01-01'
-  for (const name of ['input', 'change']) first.dispatchEvent(new Event(name))
+  await enter(first, '2001-01-01')
   await says('最长366天')
 })

@@ -13,6 +13,7 @@ import ResidentCase from '../src/phone/case/ResidentCase.vue'
 import ReceiptPage from '../src/phone/receipt/ReceiptPage.vue'
 import { navigate } from '../src/router/router'
 import { account } from '../src/session/session'
+import { typeInto } from './controls'
 import { mount } from './pages'
 import { caseView, steps } from './panes'
 import { fakeServer, json, offline } from './server'
@@ -71,8 +72,7 @@ test.each([ReceiptPage, ResidentCase])('the bar’s main button sends a danger�
   navigate(`/sent/${view.case_id}`)
   mount(page, component, component === ResidentCase ? { view } : {})
   const field = await find('#where')
-  field.value = '11号楼5单元'
-  field.dispatchEvent(new Event('input'))
+  await typeInto(field, '11号楼5单元')
   await waitFor(() => expect(page.querySelector('.bar .main')?.textContent).toBe('告知位置'))
   expect(page.querySelector('.bar a')).toBeNull()
   ;(await find('.bar .main')).click()

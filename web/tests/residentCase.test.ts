@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { shortenToHeading } from '../src/phone/case/heading'
 import ResidentCase from '../src/phone/case/ResidentCase.vue'
 import { account } from '../src/session/session'
+import { typeInto } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -45,8 +46,7 @@ test('she says in the bar that it is not fixed, and can still change her mind in
 test('the bar offers to send an answer only once there is one', async () => {
   const { page, barShows } = showCase('awaiting_reporter', 'answer_question', { question: '哪个单元？' })
   await barShows('打电话', '去回答')
-  page.querySelector('textarea')!.value = '五单元'
-  page.querySelector('textarea')!.dispatchEvent(new Event('input'))
+  await typeInto(page.querySelector('textarea')!, '五单元')
   await barShows('打电话', '发送')
 })
 

@@ -6,9 +6,8 @@ import { useResidentList } from '../src/desk/lists/residentList'
 import { groupByFloor } from '../src/desk/people/floors'
 import { communities } from '../src/district/names'
 import { places } from '../src/session/session'
-import { click } from './controls'
-import { mount } from './pages'
-import { openPane } from './panes'
+import { within } from './controls'
+import { mount, openAs } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
@@ -110,9 +109,9 @@ test('the district gets the numbers of grids and communities, and no list', asyn
   communities.value = [{ code: 'c02', name_zh: '段南沟社区' }] as typeof communities.value
   places.value = [{ code: 'c02-g01', name_zh: '第一网格' }] as typeof places.value
   const counts = { total: { people: 9 }, grids: [{ grid: 'c02-g01', numbers: { people: 9 } }] }
-  const { page, find } = openPane(ListsPage, 'dispatcher', { '/residents/counts': counts }, { community: 'c02' })
+  const { page, findButton } = openAs('dispatcher', ListsPage, { community: 'c02' }, { '/residents/counts': counts })
   await waitFor(() => expect(page.querySelector('tbody')?.textContent).toContain('第一网格'))
-  await click(page, '全区各社区')
+  await within(page).press('全区各社区')
   await waitFor(() => expect(page.querySelector('tbody')?.textContent).toContain('段南沟社区'))
-  expect(find('显示名单')).toBeUndefined()
+  expect(findButton('显示名单')).toBeUndefined()
 })

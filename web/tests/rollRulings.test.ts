@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import MemberInvitation from '../src/elections/MemberInvitation.vue'
 import RollRulings from '../src/elections/RollRulings.vue'
-import { show } from './committeeDesk'
+import { within } from './controls'
+import { openAs } from './pages'
 import { waitFor } from './waiting'
 
 const RULINGS = '/elections/e/rulings'
@@ -19,7 +20,8 @@ const ruling = {
 const elector = { person_id: 'q', name: '张伟', home_zh: '1号楼101', born_in: 1970 }
 
 function showRulings(canRule = true) {
-  return show(
+  return openAs(
+    'committee',
     RollRulings,
     { electionId: 'e', community: 'c02', rollId: 'r', canRule },
     {
@@ -32,21 +34,6 @@ function showRulings(canRule = true) {
   )
 }
 
-async function press(page: Element, label: string): Promise<void> {
-  const find = () => [...page.querySelectorAll('button')].find(each => each.textContent?.includes(label))
-  await waitFor(() => expect(find()).toBeDefined())
-  find()!.click()
-}
-
-async function fill(page: Element, label: string, value: string): Promise<void> {
-  const find = () => [...page.querySelectorAll('label')].find(each => each.textContent?.includes(label))
-  await waitFor(() => expect(find()).toBeDefined())
-  const input = find()!.parentElement!.querySelector('input, textarea')!
-  Object.assign(input, { value }).dispatchEvent(new Event('input'))
-}
-
-const submit = (page: Element) => page.querySelector('form')!.dispatchEvent(new Event('submit'))
-
 test('whoever may not rule reads the rulings and that the roll is behind them, and has no buttons', async () => {
   const { page, says } = showRulings(false)
   await says('2025年9月1日起在本社区工作')
@@ -56,58 +43,59 @@ test('whoever may not rule reads the rulings and that the roll is behind them, a
 
 test('for a resident who was missed, the form leads to the service centre', async () => {
   const { page, says } = showRulings()
-  await press(page, '补登选民')
+  await within(page).press('补登选民')
   await says('请社区服务中心把此人登记到居民档案')
   expect(page.querySelector('form textarea')).toBeNull()
 })
 
 test('somebody is added without a phone or a first day of work', async () => {
-  const { page, sent } = showRulings()
-  await press(page, '补登选民')
+  const { page, bodies } = showRulings()
+  await within(page).press('补登选民')
   await waitFor(() => expect(page.querySelector('input[value=hukou]')).not.toBeNull())
   Object.assign(page.querySelector('input[value=hukou]')!, { checked: true }).dispatchEvent(new Event('change'))
-  await fill(page, '姓名', '周在外')
-  await fill(page, '身份证号', '990303197001010010')
-  await fill(page, '理由', '已查验户口簿')
-  submit(page)
+  await within(page).fill('姓名', '周在外')
+  await within(page).fill('身份证号', '990303197001010010')
+  await within(page).fill('理由', '已查验户口簿')
+  await within(page).submit()
   const person = { name: '周在外', id_number: '990303197001010010', phone: null, working_since: null }
-  await waitFor(() => expect(sent()).toContainEqual({ ...person, ground: 'hukou', reason: '已查验户口簿' }))
+  await waitFor(() => expect(bodies()).toContainEqual({ ...person, ground: 'hukou', reason: '已查验户口簿' }))
 })
 
 test('an elector without a ruling is found and struck', async () => {
-  const { page, says, sent } = showRulings()
+  const { page, says, bodies } = showRulings()
   await says('李晓明')
-  await press(page, '不予登记')
-  await fill(page, '理由', '本人书面声明')
+  await within(page).press('不予登记')
+  await within(page).fill('理由', '本人书面声明')
   const ground = page.querySelector<HTMLInputElement>('input[value=votes_elsewhere]')!
   Object.assign(ground, { checked: true }).dispatchEvent(new Event('change'))
-  submit(page)
+  await within(page).submit()
   await says('请先查找并选择一位选民')
-  await fill(page, '查找选民', '1号楼')
+  await within(page).fill('查找选民', '1号楼')
   await says('1号楼101 · 1970年生')
   expect(page.textContent).not.toContain('张已决')
-  await press(page, '张伟')
-  submit(page)
+  await within(page).press('张伟')
+  await within(page).submit()
   await waitFor(() =>
-    expect(sent()).toContainEqual({ person_id: 'q', ground: 'votes_elsewhere', reason: '本人书面声明' }),
+    expect(bodies()).toContainEqual({ person_id: 'q', ground: 'votes_elsewhere', reason: '本人书面声明' }),
   )
 })
 
 test('a ruling is revoked for a reason, and the list is read again', async () => {
-  const { page, sent } = showRulings()
-  await press(page, '撤销对李晓明的决定')
-  await fill(page, '撤销的理由', '登记错了人')
-  submit(page)
-  await waitFor(() => expect(sent()).toEqual([{ roll_id: 'r' }, { reason: '登记错了人' }, { roll_id: 'r' }]))
+  const { page, bodies } = showRulings()
+  await within(page).press('撤销对李晓明的决定')
+  await within(page).fill('撤销的理由', '登记错了人')
+  await within(page).submit()
+  await waitFor(() => expect(bodies()).toEqual([{ roll_id: 'r' }, { reason: '登记错了人' }, { roll_id: 'r' }]))
 })
 
 test('an invitation tells a member how to sign in later', async () => {
   const invitation = { login: 'xw.zhao', link: 'https://q.example/invitation#t', qr: '', expires_at: ruling.made_at }
-  const { page, says } = show(
+  const { page, says } = openAs(
+    'committee',
     MemberInvitation,
     { electionId: 'e', personId: 'p', name: '赵主任' },
     { '/elections/e/committee/p/invitations': invitation },
   )
-  await press(page, '生成邀请')
+  await within(page).press('生成邀请')
   await says('输入账号 xw.zhao 和密码')
 })

@@ -5,6 +5,7 @@ import CaseTable from '../src/desk/cases/CaseTable.vue'
 import { isSearchOpen, searchCommunity, searchText } from '../src/desk/search/opening'
 import SearchBox from '../src/desk/search/SearchBox.vue'
 import { account } from '../src/session/session'
+import { enter, typeInto, within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
@@ -55,11 +56,10 @@ async function openSearch(role: string, answer: Answering = () => found()) {
     page,
     field,
     sent: (to = '/search') => received.filter(({ path }) => path === to).map(({ body }) => body),
-    says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
+    says: within(page).says,
     selected: () => page.querySelector(`#${field.getAttribute('aria-activedescendant')}`)?.textContent,
     type(text: string) {
-      field.value = text
-      field.dispatchEvent(new Event('input'))
+      typeInto(field, text)
     },
     async press(key: string, options: KeyboardEventInit = {}) {
       field.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, ...options }))
@@ -197,8 +197,7 @@ test('the district’s staff choose the community in which addresses are searche
   type('11号楼')
   await says('请先在右上角选择社区')
   await says('段南沟')
-  page.querySelector('select')!.value = 'c02'
-  page.querySelector('select')!.dispatchEvent(new Event('change'))
+  await enter(page.querySelector('select')!, 'c02')
   await waitFor(() => expect(sent()[1]).toEqual({ q: '11号楼', community: 'c02' }))
 })
 
@@ -209,8 +208,7 @@ test('the hotline sees its latest calls, and gets a service centre’s phone for
   await says('又没有编号')
   await press('Enter')
   await says('段南沟')
-  page.querySelector('select')!.value = 'c02'
-  page.querySelector('select')!.dispatchEvent(new Event('change'))
+  await enter(page.querySelector('select')!, 'c02')
   await says('0000-0000102')
   await press('Escape')
   expect([page.querySelector('select'), isSearchOpen.value]).toEqual([null, true])

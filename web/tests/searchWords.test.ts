@@ -2,7 +2,8 @@ import { expect, test, vi } from 'vitest'
 import DeskOrders from '../src/desk/orders/Orders.vue'
 import Cases from '../src/pages/Cases.vue'
 import PhoneOrders from '../src/phone/Orders.vue'
-import { openAs } from './byLabel'
+import { typeInto } from './controls'
+import { openAs } from './pages'
 import { waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -17,8 +18,7 @@ test.each([
 ])('the words of a search of $list are in no URL', async ({ role, component, path }) => {
   const { page, received, sends } = openAs(role, component)
   const field = await waitUntil(() => page.querySelector<HTMLInputElement>('[type=search]'))
-  field.value = 'wangxiuying'
-  field.dispatchEvent(new Event('input'))
+  await typeInto(field, 'wangxiuying')
   await sends(path, { q: field.value })
   expect(received.map(each => each.path).join() + location.href).not.toContain(field.value)
 })

@@ -1,11 +1,14 @@
 import { expect, test } from 'vitest'
 import ActionForm from '../src/steps/ActionForm.vue'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 import { fakeServer, refusal } from './server'
 import { waitFor } from './waiting'
 
 test('a form takes no more words while it is sent, and takes them again once it is refused', async () => {
-  const { page } = show(ActionForm, { step: 'add_text', view: { case_id: 'c', given: { text: '还在漏水' } } }, {})
+  const { page } = openAs('committee', ActionForm, {
+    step: 'add_text',
+    view: { case_id: 'c', given: { text: '还在漏水' } },
+  })
   let answer: (response: Response) => void
   const response = new Promise<Response>(resolve => (answer = resolve))
   fakeServer(() => response)

@@ -1,4 +1,5 @@
-import { vi } from 'vitest'
+import { expect, vi } from 'vitest'
+import { waitFor } from './waiting'
 
 /** A request as the gateway would have received it. */
 export interface Received {
@@ -40,4 +41,44 @@ export function fakeServer(handler: Handler) {
     return server.handler(request)
   })
   return server
+}
+
+/** The server's answers by path, with or without its query or a method before it. A test may change them later. */
+export type Answers = Record<string, object | Handler>
+
+/** Answer from `answers`, or else with `otherwise`, and return ways to look at what was sent. */
+export function answerWith(answers: Answers, otherwise: Handler) {
+  const server = fakeServer(request => {
+    const { method, path } = request
+    const answer = answers[`${method} ${path}`] ?? answers[path] ?? answers[path.split('?')[0]!] ?? otherwise
+    if (typeof answer === 'function') return (answer as Handler)(request)
+    return answer instanceof Response ? answer.clone() : json(answer)
+  })
+  const { received } = server
+  const posted = () =>
+    received.filter(({ method }) => method === 'POST').map(({ path, body }): [string, unknown] => [path, body])
+  const bodies = (path?: string) =>
+    received
+      .filter(each => each.method !== 'GET' && (!path || each.path === path))
+      .map(({ body }) => (body instanceof FormData ? Object.fromEntries(body) : body))
+  return {
+    server,
+    received,
+    /** The path and body of each POST so far. */
+    posted,
+    /** The bodies sent so far, to one path or to any. */
+    bodies,
+    /** Wait until exactly these paths and bodies, or larger bodies, have been posted. Searches do not count. */
+    posts: (...expected: unknown[][]) =>
+      waitFor(() => expect(posted().filter(([path]) => !path.endsWith('/search'))).toMatchObject(expected)),
+    /** The same for the bodies sent to one path. */
+    sends: (path: string, ...expected: object[]) => waitFor(() => expect(bodies(path)).toMatchObject(expected)),
+    /** Wait for a POST to a path with this ending, and return the body of the last one. */
+    sent: (ending: string) =>
+      waitFor(() => {
+        const found = posted().filter(([path]) => path.endsWith(ending))
+        expect(found, `requests to ${ending}`).not.toEqual([])
+        return found.pop()![1] as Record<string, unknown>
+      }),
+  }
 }

@@ -2,22 +2,27 @@ import { expect, test } from 'vitest'
 import ProviderCallback from '../src/desk/accounts/ProviderCallback.vue'
 import Deletion from '../src/signin/guest/Deletion.vue'
 import SignIn from '../src/signin/SignIn.vue'
-import { openAs } from './byLabel'
+import { openAs } from './pages'
 import { refusal } from './server'
 import { waitUntil } from './waiting'
 
 const ACCEPT = '/sessions/provider/accept'
 
 test('a district that sends no codes asks for a window code, and says what that cannot do', async () => {
-  const { says } = openAs('resident', SignIn, { '/sessions/code-delivery': { by_phone: false } })
+  const { says } = openAs('resident', SignIn, {}, { '/sessions/code-delivery': { by_phone: false } })
   for (const text of ['本区还没有开通短信验证码', '这些事项请到窗口办理']) await says(text)
 })
 
 test.each(['统一身份认证', null])('staff are offered the identity provider if there is one (%s)', async name => {
-  const { press, says, findButton } = openAs('clerk', SignIn, {
-    '/sessions/provider': { name },
-    '/sessions/code-delivery': { by_phone: false },
-  })
+  const { press, says, findButton } = openAs(
+    'clerk',
+    SignIn,
+    {},
+    {
+      '/sessions/provider': { name },
+      '/sessions/code-delivery': { by_phone: false },
+    },
+  )
   // The form asks for the provider before it asks how codes are delivered.
   await says('本区还没有开通短信验证码')
   await press('工作人员')
@@ -26,7 +31,7 @@ test.each(['统一身份认证', null])('staff are offered the identity provider
 
 function returnFromProvider(answer: Response) {
   history.replaceState(null, '', '/signed-in?code=c&state=s')
-  return openAs('clerk', ProviderCallback, { [ACCEPT]: answer })
+  return openAs('clerk', ProviderCallback, {}, { [ACCEPT]: answer })
 }
 
 test('whoever has an authenticator app is asked for its code after the provider', async () => {

@@ -6,24 +6,24 @@ import HouseholdPicker from '../src/care/round/HouseholdPicker.vue'
 import AskPlace from '../src/case/steps/AskPlace.vue'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
 import { openOutbox } from '../src/outbox/outbox'
-import { show } from './committeeDesk'
+import { chooseFiles, typeInto } from './controls'
+import { openAs } from './pages'
 import { fakeServer, json, offline, refusal } from './server'
 
 test('the choice of a household has its place before the households have come', () => {
-  const { page } = show(HouseholdPicker, { modelValue: 'h', label: '哪一户' }, {})
+  const { page } = openAs('committee', HouseholdPicker, { modelValue: 'h', label: '哪一户' })
   expect(page.textContent).toBe('哪一户正在读取…')
 })
 
 test("a danger's place is called noted only once it has arrived", async () => {
   ;(await import('../src/api/call')).callAs('anna')
   await openOutbox('anna')
-  const { page, says } = show(AskPlace, { of: 'gas', isMissing: true }, {})
+  const { page, says } = openAs('committee', AskPlace, { of: 'gas', isMissing: true })
   let answer: (response: Response) => void
   const response = new Promise<Response>(resolve => (answer = resolve))
   fakeServer(() => response)
   const field = page.querySelector<HTMLInputElement>('#where')!
-  field.value = '3号楼101'
-  field.dispatchEvent(new Event('input'))
+  await typeInto(field, '3号楼101')
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
   await says('位置还没有送达：3号楼101')
   answer!(json({ case_id: 'gas' }))
@@ -31,13 +31,12 @@ test("a danger's place is called noted only once it has arrived", async () => {
 })
 
 test('an import whose first answer is lost says that rows may have gone in', async () => {
-  const { page, says } = show(SheetImport, { kind: 'tickets' }, {})
+  const { page, says } = openAs('committee', SheetImport, { kind: 'tickets' })
   const server = fakeServer(() =>
     json({ rows: 60, new: 60, missing: [], columns: {}, headings: [], faults: [], samples: [], dangers: [] }),
   )
   const field = page.querySelector<HTMLInputElement>('#sheet')!
-  Object.defineProperty(field, 'files', { value: [new File(['1'], 'tickets.csv')] })
-  field.dispatchEvent(new Event('change'))
+  await chooseFiles(field, new File(['1'], 'tickets.csv'))
   await says('导入60行')
   expect(page.textContent).not.toContain('可能已经导入了一部分')
   server.handler = () => refusal(504, 'timeout')

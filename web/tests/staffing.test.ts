@@ -8,6 +8,7 @@ import { t as departments } from '../src/desk/departments/words'
 import StaffFile from '../src/desk/staffing/StaffFile.vue'
 import { t } from '../src/desk/staffing/words'
 import { t as accounts } from '../src/desk/words'
+import { chooseFiles, typeInto } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitUntil } from './waiting'
@@ -39,8 +40,7 @@ async function makeSlip(agrees = true) {
 
 function chooseFile() {
   const input = document.querySelector('input')!
-  Object.defineProperty(input, 'files', { value: [new File([''], 'staff.csv')], configurable: true })
-  input.dispatchEvent(new Event('change'))
+  chooseFiles(input, new File([''], 'staff.csv'))
 }
 
 function preview(list: object) {
@@ -199,8 +199,7 @@ test('a department with a doubted name is added once it is called a different on
   server.handler = ({ method }) => (method === 'GET' ? json({ items: [], next_cursor: null }) : json(doubt, 422))
   show(Departments)
   const input = document.querySelector('input')!
-  input.value = '区城管局'
-  input.dispatchEvent(new Event('input'))
+  await typeInto(input, '区城管局')
   document.querySelector('form')!.dispatchEvent(new Event('submit'))
   ;(await found(departments.addDistinct)).click()
   await found(departments.addDistinct)

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import '../src/steps/ActionForm.vue'
 import Actions from '../src/steps/Actions.vue'
-import { show } from './committeeDesk'
+import { openAs } from './pages'
 
 function showSteps(...steps: string[]) {
-  const { page } = show(Actions, { view: { case_id: 'c', actions: steps.map(step => ({ step })) } }, {})
+  const { page } = openAs('committee', Actions, { view: { case_id: 'c', actions: steps.map(step => ({ step })) } })
   const labels = (selector: string) => [...page.querySelectorAll(selector)].map(button => button.textContent!.trim())
   return { buttons: labels('.actions > button'), menu: labels('.action-menu button') }
 }

@@ -6,7 +6,7 @@ import TaskCard from '../src/desk/tasks/TaskCard.vue'
 import Tasks from '../src/desk/tasks/Tasks.vue'
 import TaskStepForm from '../src/desk/tasks/TaskStepForm.vue'
 import { communities } from '../src/district/names'
-import { use } from './hands'
+import { openAs } from './pages'
 import { openPane } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
@@ -24,7 +24,7 @@ const aTask = (task_id: string) => ({
 
 test('the task that a message names comes first', async () => {
   history.replaceState(null, '', '/desk/tasks#b')
-  const { page } = openPane(Tasks, 'department', { '/tasks/own': { items: [aTask('a'), aTask('b')] } }, {})
+  const { page } = openAs('department', Tasks, {}, { '/tasks/own': { items: [aTask('a'), aTask('b')] } })
   await waitFor(() => expect(page.querySelector('li.card:first-child[aria-current]')?.textContent).toContain('事项b'))
 })
 
@@ -39,7 +39,7 @@ test.each([
 test('a task with an unfinished check is reported as done only after a confirmation', async () => {
   const check = { total: 42, unvisited: 40, passed: 2, failed_by_question: [] }
   const task = { ...aTask('c'), canvass_id: 'v', request: { kind: 'check' } }
-  const { page, posted, onDone } = openPane(ReportForm, 'clerk', { '/tasks/c/counts': { check } }, { task })
+  const { page, posted, onDone } = openPane('clerk', ReportForm, { '/tasks/c/counts': { check } }, { task })
   const confirmation = await waitUntil(() => page.querySelector<HTMLInputElement>('[type=checkbox][required]'))
   expect(page.textContent).toContain('应排查42，还有40未排查')
   const submit = () => confirmation.form!.dispatchEvent(new Event('submit'))
@@ -57,21 +57,23 @@ test.each([
   ['release', '提供名单', 'release', { columns: ['name'] }],
 ])('the step %s sends its reason', async (step, button, path, body) => {
   const task = { ...aTask(step), disputed_at: '2026-03-02T01:00:00Z', request: { kind: 'list' } }
-  const { fill, click, sends } = use(TaskStepForm, 'clerk', { task, step, item: undefined })
+  const { fill, press, posts } = openAs('clerk', TaskStepForm, { task, step, item: undefined })
   await fill('理由', '不是环境卫生工作')
-  await click(button)
-  await sends([`/tasks/${step}/${path}`, { ...body, reason: '不是环境卫生工作' }])
+  await press(button)
+  await posts([`/tasks/${step}/${path}`, { ...body, reason: '不是环境卫生工作' }])
 })
 
 test('a department asks a community for a count, and gives its money in yuan', async () => {
   communities.value = [{ code: 'c02', name_zh: '段南沟' }] as typeof communities.value
-  const { fill, tick, click, sends } = use(ProposalForm, 'department', { items: [{ code: 'help', name_zh: '协助' }] })
+  const { fill, tick, press, posts } = openAs('department', ProposalForm, {
+    items: [{ code: 'help', name_zh: '协助' }],
+  })
   await tick('人数或名单')
   const typed = { 社区: 'c02', 具体要求: '统计老年人数', 年龄从: '60', 完成期限: '2099-01-01', '经费（元）': '0.64' }
   for (const [label, value] of Object.entries(typed)) await fill(label, value)
-  await click('保存')
+  await press('保存')
   const request = { kind: 'list', wants_names: false, people: { min_age: 60 } }
-  await sends(['/tasks', { community: 'c02', text: '统计老年人数', funding_fen: 64, request }])
+  await posts(['/tasks', { community: 'c02', text: '统计老年人数', funding_fen: 64, request }])
 })
 
 test.each([
@@ -80,5 +82,7 @@ test.each([
   [[{ until: '2099-01-01T00:00:00Z', revoked_at: '2026-03-02T01:00:00Z' }], false],
 ])('with the releases %j, the department is offered the names: %s', (releases, isOffered) => {
   const task = { ...aTask('d'), releases: releases.map(each => ({ at: '2026-03-01T01:00:00Z', columns: [], ...each })) }
-  expect(!!use(TaskCard, 'department', { task, item: undefined, forDistrict: false }).find('下载名单')).toBe(isOffered)
+  expect(!!openAs('department', TaskCard, { task, item: undefined, forDistrict: false }).findButton('下载名单')).toBe(
+    isOffered,
+  )
 })

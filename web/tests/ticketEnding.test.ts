@@ -1,10 +1,11 @@
 import { expect, test, vi } from 'vitest'
-import { h, nextTick } from 'vue'
+import { h } from 'vue'
 import type { CaseView } from '../src/api/types'
 import StatusSummary from '../src/case/StatusSummary.vue'
+import { enter, within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, offline, refusal } from './server'
-import { waitFor, waitUntil } from './waiting'
+import { waitUntil } from './waiting'
 
 vi.mock('../src/session/session', async original => ({
   ...(await original()),
@@ -18,25 +19,21 @@ async function fill(id: string, way: string, text: string) {
   const view = { case_id: id, state: 'reported', city_ticket: { number: 'DH1' }, actions: [{ step: 'withdraw' }] }
   const page = document.createElement('div')
   mount(page, () => h(StatusSummary, { view: view as CaseView, lines: [] }))
-  const button = () => [...page.querySelectorAll('button')].find(each => each.textContent === way)
-  ;(await waitUntil(button)).click()
-  await nextTick()
-  const box = page.querySelector('textarea')!
-  box.value = text
-  box.dispatchEvent(new Event('input'))
-  const says = (words: string) => waitFor(() => expect(page.textContent).toContain(words))
-  return { says, submit: () => page.querySelector('form')!.dispatchEvent(new Event('submit')) }
+  const form = within(page)
+  await form.press(way)
+  await enter(await form.find('textarea'), text)
+  return form
 }
 
 test('a ticket is returned once, whichever answer is lost', async () => {
   const server = fakeServer(() => (server.received.length % 2 ? offline() : json({})))
   const { says, submit } = await fill('a', '退回市平台', '属郊区管辖')
   for (const sent of [1, 3]) {
-    submit()
+    await submit()
     await waitUntil(() => server.received.length === sent)
     await says('再按一次')
   }
-  submit()
+  await submit()
   await says('可以由热线')
   const [words, wordsAgain, withdrawal, withdrawalAgain, ...others] = server.received
   expect(words).toMatchObject({ path: '/cases/a/additions', body: { text: '退回市平台：属郊区管辖' } })
@@ -47,14 +44,14 @@ test('a ticket is returned once, whichever answer is lost', async () => {
 test('an answer that comes too late says that the case goes on', async () => {
   fakeServer(({ path }) => (path.endsWith('withdrawal') ? refusal(409, 'others_follow') : json({})))
   const { says, submit } = await fill('b', '直接答复', '周六上午可以办')
-  submit()
+  await submit()
   await says('仍在办理')
 })
 
 test('no ticket is ended without words', async () => {
   const server = fakeServer(() => json({}))
   const { says, submit } = await fill('c', '撤回', ' ')
-  submit()
+  await submit()
   await says('请填写')
   expect(server.received).toEqual([])
 })

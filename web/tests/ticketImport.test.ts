@@ -5,8 +5,8 @@ import HistoryImports from '../src/desk/tickets/HistoryImports.vue'
 import { useMissingTickets } from '../src/desk/tickets/missing'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
 import { places } from '../src/session/session'
-import { show } from './committeeDesk'
-import { use } from './hands'
+import { chooseFiles, within } from './controls'
+import { openAs } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
@@ -15,27 +15,25 @@ vi.mock('../src/desk/Frame.vue', () => ({
 }))
 
 test('the preview counts what its button imports, and names a deadline that would change', async () => {
-  const { page, says } = show(SheetImport, { kind: 'tickets' }, {})
+  const { page, says } = openAs('committee', SheetImport, { kind: 'tickets' })
   const change = { row: 2, ticket: 'T2', was_due_at: '2027-01-11T04:00:00Z', due_at: '2027-01-07T04:00:00Z' }
   const counts = { rows: 3, new: 0, known: 3, rescheduled: 1 }
   fakeServer(() => json({ ...counts, missing: [], columns: {}, headings: [], deadline_changes: [change] }))
   const field = page.querySelector<HTMLInputElement>('#sheet')!
-  Object.defineProperty(field, 'files', { value: [new File(['1'], 'tickets.csv')] })
-  field.dispatchEvent(new Event('change'))
+  await chooseFiles(field, new File(['1'], 'tickets.csv'))
   await says('导入1行')
   expect(page.textContent).toContain('1行可以导入，2行以前导入过')
   expect(page.textContent).toMatch(/T2.*1月11日.*→.*1月7日/)
 })
 
 test('the result says that known rows were acted on', async () => {
-  const { page, says } = show(SheetImport, { kind: 'tickets' }, {})
+  const { page, says } = openAs('committee', SheetImport, { kind: 'tickets' })
   const counts = { rows: 3, new: 0, known: 3, updated: 2, faulty: 0, left: 0 }
   fakeServer(() => json({ ...counts, missing: [], columns: {}, headings: [], faults: [], dangers: [] }))
   const field = page.querySelector<HTMLInputElement>('#sheet')!
-  Object.defineProperty(field, 'files', { value: [new File(['1'], 'tickets.csv')] })
-  field.dispatchEvent(new Event('change'))
+  await chooseFiles(field, new File(['1'], 'tickets.csv'))
   await says('导入2行')
-  ;[...page.querySelectorAll('button')].find(each => each.textContent?.includes('导入2行'))!.click()
+  await within(page).press('导入2行')
   await says('已导入2行，1行以前导入过')
 })
 
@@ -56,24 +54,34 @@ test.each([
   ['2099-01-13T02:00:00Z', '1月12日'],
 ])("with the city's deadline at %s, the large one is %s", (cityDueAt, day) => {
   const span = { since: 0, due: Date.parse('2099-01-12T10:00:00Z'), reason: 'initial' }
-  const { page } = show(Deadline, { span, cityDueAt, provisional: false, isDecided: false, category: undefined }, {})
+  const { page } = openAs('committee', Deadline, {
+    span,
+    cityDueAt,
+    provisional: false,
+    isDecided: false,
+    category: undefined,
+  })
   expect(page.querySelector('.due')!.textContent).toContain(day)
 })
 
 function checkFile(report: object) {
   const counts = { rows: 2, new: 2, known: 0, faulty: 0, left: 0, columns: {}, faults: [], dangers: [] }
-  const sheet = use(SheetImport, 'hotline', { kind: 'tickets' }, { '/city-tickets/imports': { ...counts, ...report } })
+  const sheet = openAs(
+    'hotline',
+    SheetImport,
+    { kind: 'tickets' },
+    { '/city-tickets/imports': { ...counts, ...report } },
+  )
   const field = sheet.page.querySelector<HTMLInputElement>('#sheet')!
-  Object.defineProperty(field, 'files', { value: [new File(['1'], 'tickets.csv')] })
-  field.dispatchEvent(new Event('change'))
+  chooseFiles(field, new File(['1'], 'tickets.csv'))
   return { ...sheet, lastForm: () => Object.fromEntries(sheet.posted().pop()![1] as FormData) }
 }
 
 test('a danger in the file comes first, and can be imported before anything is mended', async () => {
-  const { page, click, lastForm, says } = checkFile({ waiting_dangers: [{ row: 3, ticket: 'T2', excerpt: '煤气味' }] })
+  const { page, press, lastForm, says } = checkFile({ waiting_dangers: [{ row: 3, ticket: 'T2', excerpt: '煤气味' }] })
   await says('煤气味')
   expect(page.querySelector('[role=alert]')!.textContent).toContain('1行可能有生命危险')
-  await click('立即导入')
+  await press('立即导入')
   await waitFor(() => expect(lastForm().dry_run).not.toBe('true'))
 })
 
@@ -93,19 +101,19 @@ test('phones that an import would lose are named before it', async () => {
 
 test('a row without a place is imported with the grid that is chosen for it', async () => {
   places.value = [{ code: 'g1', tier: 'grid', name_zh: '第一网格' }] as typeof places.value
-  const { page, says, click, lastForm } = checkFile({ new: 1, faulty: 1, faults: [{ row: 4, cause: 'place' }] })
+  const { page, says, press, lastForm } = checkFile({ new: 1, faulty: 1, faults: [{ row: 4, cause: 'place' }] })
   await says('1行可以导入，1行需要处理')
   page.querySelector<HTMLElement>('#grid-4')!.click()
   await says('第一网格')
   page.querySelector<HTMLElement>('[role=option]')!.click()
-  await click('导入2行')
+  await press('导入2行')
   await waitFor(() => expect(lastForm().grids).toBe('{"4":"g1"}'))
 })
 
 test('an import of history is undone after a question', async () => {
   vi.stubGlobal('confirm', () => true)
   const items = [{ import_id: 'h', at: '2026-03-02T01:00:00Z', cases: 450 }]
-  const { click, sends } = use(HistoryImports, 'operator', {}, { '/history/imports': { items } })
-  await click('撤销这次导入')
-  await sends(['/history/imports/h/removal', {}])
+  const { press, posts } = openAs('operator', HistoryImports, {}, { '/history/imports': { items } })
+  await press('撤销这次导入')
+  await posts(['/history/imports/h/removal', {}])
 })

@@ -1,8 +1,9 @@
 import { expect } from 'vitest'
-import { nextTick, type Component } from 'vue'
+import type { Component } from 'vue'
 import type { Todo } from '../src/api/types'
 import { account } from '../src/session/session'
-import { mount } from './pages'
+import { within } from './controls'
+import { mount, newPage } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'
 
@@ -58,7 +59,7 @@ export function showTodos(component: Component, world: World, hash = '', state: 
     if (world.answers?.[route!]) return json(world.answers[route!]!)
     return refusal(404, 'not_found')
   })
-  const page = document.createElement('div')
+  const page = newPage()
   const unmount = mount(page, component)
   const texts = (selector: string) =>
     [...page.querySelectorAll(selector)].map(each => each.textContent.replace(/\s+/g, ''))
@@ -72,15 +73,6 @@ export function showTodos(component: Component, world: World, hash = '', state: 
     rows: () => [...page.querySelectorAll<HTMLElement>('[data-todo]')].map(row => row.dataset.todo),
     chips: () => texts('.filter-chips button'),
     opens: (key: string) => waitFor(() => expect(current()).toBe(key)),
-    click: (text: string) =>
-      [...page.querySelectorAll('button')].find(button => button.textContent.includes(text))!.click(),
-  }
-}
-
-/** Press keys as fast as a browser can deliver them. */
-export async function press(...keys: string[]): Promise<void> {
-  for (const key of keys) {
-    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }))
-    await nextTick()
+    press: within(page).press,
   }
 }

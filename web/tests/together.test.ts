@@ -3,6 +3,7 @@ import { nextTick, type Component } from 'vue'
 import DangerGroup from '../src/case/alarms/DangerGroup.vue'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
 import MergeSelection from '../src/desk/triage/MergeSelection.vue'
+import { typeInto } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'
@@ -40,8 +41,7 @@ test('several merges are undone with one reason, although one is refused', async
   const onDone = vi.fn()
   const page = show(UnmergeSeveral, { caseId: 'main', reports, onDone })
   const field = page.querySelector('textarea')!
-  field.value = '并错了'
-  field.dispatchEvent(new Event('input'))
+  await typeInto(field, '并错了')
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
   await waitFor(() => expect(onDone).toHaveBeenCalledWith(['1', '2']))
   expect(server.received.map(each => each.body)).toEqual(Array(3).fill({ reason: '并错了' }))

@@ -9,8 +9,8 @@ import Welcome from '../src/demo/Welcome.vue'
 import { findHome } from '../src/desk/desks'
 import { navigate, path } from '../src/router/router'
 import { account } from '../src/session/session'
-import { mount } from './pages'
-import { openPane } from './panes'
+import { within } from './controls'
+import { mount, openAs } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'
 
@@ -30,8 +30,8 @@ function resume(role: string, opened: Stage, fields: object) {
   navigate('/messages')
   const view = { case_id: 'c', cycle: 2, ...fields }
   const answers = { '/cases/c': view, '/cases/c/orders': ORDERS, '/sessions': { token: 't' } }
-  const pane = openPane(DemoBar, role, answers, {})
-  return { ...pane, says: (text: string) => waitFor(() => expect(pane.page.textContent).toContain(text)) }
+  const pane = openAs(role, DemoBar, {}, answers)
+  return { ...pane, says: within(pane.page).says }
 }
 
 test('a visitor who has wandered off is led back to the step', async () => {
@@ -84,7 +84,7 @@ test('the first page waits for a system that is starting', async () => {
 test('who signs in by the ordinary form arrives on the home page', async () => {
   tour.value = null
   navigate('/sign-in')
-  openPane(DemoBar, 'grid_worker', {}, {})
+  openAs('grid_worker', DemoBar)
   await waitFor(() => expect(path.value).toBe('/'))
 })
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { h, nextTick, type SetupContext } from 'vue'
+import { h, type SetupContext } from 'vue'
 import { callAs } from '../src/api/call'
 import { refreshAll } from '../src/api/query'
 import { pendingDecisions, sendDueDecisions, undo } from '../src/case/centre/triageDecisions'
@@ -7,8 +7,9 @@ import Triage from '../src/desk/triage/Triage.vue'
 import * as drafts from '../src/forms/draftStorage'
 import { uuid } from '../src/lib/uuid'
 import { wideScreen } from '../src/router/router'
+import { pressKeys, typeInto, within } from './controls'
 import { caseView, steps } from './panes'
-import { inHours, press, showTodos } from './todos'
+import { inHours, showTodos } from './todos'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -61,7 +62,7 @@ async function openReport({
   const findField = () => list.page.querySelector<HTMLTextAreaElement>('.summary textarea')
   document.elementFromPoint = () => (isCovered ? null : findField())
   const field = await waitUntil(findField)
-  const says = (text: string) => waitFor(() => expect(list.page.textContent).toContain(text))
+  const { says } = within(list.page)
   return {
     ...list,
     id,
@@ -70,9 +71,7 @@ async function openReport({
     says,
     untilSeen: () => says('分类时一并记下'),
     async type(text: string) {
-      field.value = text
-      field.dispatchEvent(new Event('input'))
-      await nextTick()
+      await typeInto(field, text)
     },
     async transcribe() {
       world.reports[0] = { ...world.reports[0], transcripts: TRANSCRIPTS }
@@ -87,7 +86,7 @@ test('the key that classifies accepts a transcript, for the open report alone', 
   await says('录音里说了什么（机器转写，可能有误）')
   expect(field.value).toBe(MISHEARD)
   await untilSeen()
-  await press('*', '1')
+  await pressKeys('*', '1')
   expect(decided()).toEqual([{ category: 'lamp', heard: MISHEARD }, { category: 'lamp' }])
 })
 
@@ -96,10 +95,10 @@ test('a correction survives an undo, and leaves the device once it has arrived',
   await untilSeen()
   await type('路灯不亮')
   await says(`机器转写，可能有误： ${MISHEARD}`)
-  await press('1', 'z')
+  await pressKeys('1', 'z')
   await waitFor(() => expect(findField()?.value).toBe('路灯不亮'))
   await untilSeen()
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([{ category: 'lamp', heard: '路灯不亮' }])
   sendDueDecisions(true)
   await waitFor(async () => expect((await drafts.loadDraft(drafts.draftName(`heard ${id}`)))[0]).toBeUndefined())
@@ -108,11 +107,11 @@ test('a correction survives an undo, and leaves the device once it has arrived',
 test('a transcript that has just arrived stops the key once', async () => {
   const { transcribe, says, untilSeen } = await openReport({ transcripts: [], isCovered: true })
   await transcribe()
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([])
   await says('请先看一眼机器转写')
   await untilSeen()
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([{ category: 'lamp', heard: MISHEARD }])
 })
 
@@ -124,7 +123,7 @@ test('a key that comes before the stored draft has loaded still brings the trans
   const load = vi.spyOn(drafts, 'loadDraft').mockReturnValue(loading)
   const { untilSeen } = await openReport({ isCovered: true })
   load.mockRestore()
-  await press('1')
+  await pressKeys('1')
   finishLoading()
   await untilSeen()
 })
@@ -133,13 +132,13 @@ test('a transcript that is out of sight is not accepted, however long it waits',
   await openReport({ isCovered: true })
   const looks = vi.spyOn(document, 'elementFromPoint')
   await waitUntil(() => looks.mock.calls.length > 5)
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([])
 })
 
 test('an unseen transcript does not hold a danger back, and stays unheard', async () => {
   await openReport({ isCovered: true, danger: true })
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([{ category: 'lamp' }])
 })
 
@@ -152,21 +151,21 @@ test('a transcript replaces neither typed words nor an empty field under the cur
   await type('南门路灯坏了')
   field.dispatchEvent(new Event('blur'))
   await untilSeen()
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([{ category: 'lamp', heard: '南门路灯坏了' }])
 })
 
 test("one recording's transcript does not mark another as heard", async () => {
   const { says } = await openReport({ recordings: 2 })
   await says('有的录音没有转写')
-  await waitUntil(async () => (await press('1'), decided().length))
+  await waitUntil(async () => (await pressKeys('1'), decided().length))
   expect(decided()).toEqual([{ category: 'lamp' }])
 })
 
 test('without a transcript, the key only classifies', async () => {
   const { type } = await openReport({ transcripts: [] })
   await type('还没写完')
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([{ category: 'lamp' }])
 })
 

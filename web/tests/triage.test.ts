@@ -6,9 +6,10 @@ import NoAlerts from '../src/desk/triage/NoAlerts.vue'
 import Triage from '../src/desk/triage/Triage.vue'
 import { wideScreen } from '../src/router/router'
 import { categories } from '../src/session/session'
-import { click, enter, field, fill, submit } from './controls'
-import { caseView, openPane, steps } from './panes'
-import { inHours, lateTodo, press, showTodos, todo } from './todos'
+import { enter, pressKeys, within } from './controls'
+import { openAs } from './pages'
+import { caseView, steps } from './panes'
+import { inHours, lateTodo, showTodos, todo } from './todos'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -40,7 +41,7 @@ test('quick keys classify one report each, past the late orders between them', a
   const list = showTodos(Triage, { todos, reports: [report('a', -3), report('b', 1), report('c', 2)] })
   await list.opens('a')
   expect(list.rows()).toEqual(['order', 'a', 'between', 'b', 'c'])
-  await press('1', '2')
+  await pressKeys('1', '2')
   expect(decided()).toEqual(['a1', 'b2'])
   expect([list.current(), ...list.chips()]).toEqual(['c', '全部3', '分类1', '委托事项2'])
 })
@@ -48,16 +49,16 @@ test('quick keys classify one report each, past the late orders between them', a
 test('after the last report no other kind opens, which a surplus key would hit', async () => {
   const list = showTodos(Triage, { todos: [lateTodo('other', 'task')], reports: [report('a', 1)] })
   await list.opens('a')
-  await press('1', '1')
+  await pressKeys('1', '1')
   expect([decided(), list.current()]).toEqual([['a1'], undefined])
-  await press('j')
+  await pressKeys('j')
   expect(list.current()).toBe('other')
 })
 
 test('undo brings the report back, opens it and counts it', async () => {
   const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2)] })
   await list.opens('a')
-  await press('1', 'z')
+  await pressKeys('1', 'z')
   expect([decided(), list.current(), list.chips()[0]]).toEqual([[], 'a', '全部2'])
 })
 
@@ -68,14 +69,14 @@ test('a key does not hit the next report when a colleague has taken the open one
   world.reports.shift()
   refreshAll()
   await waitFor(() => expect(list.rows()).toEqual(['b']))
-  await press('1')
+  await pressKeys('1')
   expect([decided(), list.current()]).toEqual([[], 'b'])
 })
 
 test('one key decides the ticked reports, and no row of another kind', async () => {
   const list = showTodos(Triage, { todos: [lateTodo('other', 'task')], reports: [report('a', 1), report('b', 2)] })
   await list.opens('a')
-  await press('*', '1')
+  await pressKeys('*', '1')
   expect([decided(), list.rows()]).toEqual([['a1', 'a1'], ['other']])
 })
 
@@ -91,7 +92,7 @@ test('the next report is not a possible danger while a certain one waits above i
   const reports = [true, false, false].map((certain, id) => report(`${id}`, id, { danger: true, certain }))
   const list = showTodos(Triage, { todos: [], reports })
   await list.opens('0')
-  await press('j', '1')
+  await pressKeys('j', '1')
   expect(list.current()).toBe('0')
 })
 
@@ -109,7 +110,7 @@ test('the desk opens on a danger that nobody has signed for, not on an ordinary 
 test('a danger is dispatched at once, and an undo meant for it spares the decision before it', async () => {
   const list = showTodos(Triage, { todos: [], reports: [report('lift', 1, { danger: true }), report('lamp', 2)] })
   await list.opens('lift')
-  await press('j', '1', 'k', '1', 'z')
+  await pressKeys('j', '1', 'k', '1', 'z')
   expect(
     list.received.filter(({ method, path }) => method === 'POST' && path.endsWith('/classification')),
   ).toMatchObject([{ body: { category: 'lift1' } }])
@@ -123,7 +124,7 @@ test('a second press does not dispatch the danger that opens next', async () => 
   const reports = ['gas', 'fire'].map((id, hours) => report(id, hours, { danger: true }))
   const list = showTodos(Triage, { todos: [], reports })
   await list.opens('gas')
-  await press('1', '1')
+  await pressKeys('1', '1')
   expect(decided()).toEqual(['gas1'])
   await waitFor(() => expect(decided()).toEqual([]))
   refusals.clear()
@@ -136,10 +137,10 @@ test('a digit does not take a suggestion that has just replaced another', async 
   world.reports[0]!.suggestions.reverse()
   refreshAll()
   await waitFor(() => expect(list.page.querySelector('kbd.off')).not.toBeNull())
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual([])
   await waitFor(() => expect(list.page.querySelector('kbd.off')).toBeNull())
-  await press('1')
+  await pressKeys('1')
   expect(decided()).toEqual(['a2'])
 })
 
@@ -169,12 +170,12 @@ test('a choice that was begun before a colleague took the report hits no other',
   const world = { todos: [], reports: [report('a', 1), report('b', 2)] }
   const list = showTodos(Triage, world)
   await list.opens('a')
-  await press('r')
+  await pressKeys('r')
   const dialog = await openDialog(list.page)
   world.reports.shift()
   refreshAll()
   await waitFor(() => expect(list.rows()).toEqual(['b']))
-  submit(dialog)
+  await within(dialog).submit()
   await list.opens('b')
   expect(decided()).toEqual([])
 })
@@ -183,24 +184,24 @@ test('a question that was not sent is there again after a reload', async () => {
   async function ask() {
     const list = showTodos(Triage, { todos: [], reports: [report('unclear', 1)] })
     await list.opens('unclear')
-    await press('a')
+    await pressKeys('a')
     return { ...list, dialog: await openDialog(list.page) }
   }
   const before = await ask()
-  await fill(before.dialog, '问题', '在哪一侧？')
+  await within(before.dialog).fill('问题', '在哪一侧？')
   before.unmount()
   const { dialog } = await ask()
-  await waitFor(async () => expect((await field(dialog, '问题')).value).toBe('在哪一侧？'))
+  await waitFor(async () => expect((await within(dialog).field('问题')).value).toBe('在哪一侧？'))
 })
 
 test('S splits a second matter off', async () => {
   const answers = { '/cases/two': caseView({ case_id: 'two', actions: steps('split') }), '/cases/two/split': {} }
   const list = showTodos(Triage, { todos: [], reports: [report('two', 1, { picture: null })], answers })
   await waitFor(() => expect(list.page.textContent).toContain('拆为两件'))
-  await press('s')
+  await pressKeys('s')
   const dialog = await openDialog(list.page)
   await enter(await waitUntil(() => dialog.querySelector('textarea')), '另外南门的井盖也坏了，走路会踩空。')
-  submit(dialog)
+  await within(dialog).submit()
   await waitFor(() => expect(list.page.textContent).toContain('已拆为两件'))
   expect(JSON.stringify(list.received.find(({ path }) => path === '/cases/two/split'))).toContain('南门的井盖')
 })
@@ -210,8 +211,8 @@ const merged = () => [...pendingDecisions.values()].map(({ caseId, body }) => [c
 test('ticked reports are merged into the oldest, which opens next', async () => {
   const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2), report('c', 3)] })
   await list.opens('a')
-  await press('*', 'm')
-  await click(await openDialog(list.page), '是同一件事，并案')
+  await pressKeys('*', 'm')
+  await within(await openDialog(list.page)).press('是同一件事，并案')
   await waitFor(() => expect(merged()).toEqual(['b', 'c'].map(id => [id, { master: 'a' }])))
   expect([list.current(), list.texts('a[href="/cases/a"]')]).toEqual(['a', ['打开主案']])
 })
@@ -226,20 +227,20 @@ test('a merge into a case found by search names the dangers that it leaves out',
   }
   const list = showTodos(Triage, { todos: [], reports, answers })
   await list.opens('gas')
-  await press('x', 'j', 'x')
-  await click(list.page, '查找主案')
+  await pressKeys('x', 'j', 'x')
+  await within(list.page).press('查找主案')
   const search = await openDialog(list.page)
   await enter(search.querySelector('input')!, '主管')
-  await click(search, '主管爆裂')
-  submit(search)
+  await within(search).press('主管爆裂')
+  await within(search).submit()
   await waitFor(() => expect(list.texts('dialog[open]')[0]).toMatch(/有1件可能危及人身.*gas/))
-  await click(list.page, '并入其余1件')
+  await within(list.page).press('并入其余1件')
   expect([merged(), list.rows()]).toEqual([[['puddle', { master: 'main' }]], ['gas']])
 })
 
 test('a dispatcher whom no alert reaches is told whom to ask', async () => {
   const answers = { '/me/contacts': { items: [], linkable: [] }, '/me/notifications': { channels: [] } }
-  const { page } = openPane(NoAlerts, 'dispatcher', answers, {})
+  const { page } = openAs('dispatcher', NoAlerts, {}, answers)
   await waitFor(() => expect(page.textContent).toMatch(/关掉页面就收不到危险警报.*请找区里的运维人员/s))
 })
 
@@ -248,13 +249,13 @@ test('the ticked reports are refused at once, and taken back at once', async () 
   document.body.append(list.page)
   onTestFinished(() => list.page.remove())
   await list.opens('a')
-  await press('*', 'r')
+  await pressKeys('*', 'r')
   const dialog = await openDialog(list.page)
-  await press('5')
-  submit(dialog)
+  await pressKeys('5')
+  await within(dialog).submit()
   await waitFor(() => expect(list.page.textContent).toContain('2件已不予受理'))
   expect([pendingDecisions.size, list.rows()]).toEqual([2, []])
-  await press('z')
+  await pressKeys('z')
   expect([pendingDecisions.size, list.rows()]).toEqual([0, ['a', 'b']])
 })
 
@@ -262,7 +263,7 @@ test('a merge of ticked reports warns of another community', async () => {
   const reports = [report('a', 1, { community: 'c01' }), report('b', 2, { community: 'c02' })]
   const list = showTodos(Triage, { todos: [], reports })
   await list.opens('a')
-  await press('*', 'm')
+  await pressKeys('*', 'm')
   await waitFor(() => expect(list.texts('dialog[open]')[0]).toContain('两件不在同一个社区'))
   expect(merged()).toEqual([])
 })
@@ -271,7 +272,7 @@ test('a decision that the server refuses comes back to the top with its reason',
   onTestFinished(() => refusals.clear())
   const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2)] })
   await list.opens('a')
-  await press('j', '1')
+  await pressKeys('j', '1')
   sendDueDecisions(true)
   await waitFor(() => expect(list.rows()).toEqual(['b', 'a']))
   expect(list.texts('[data-todo=b]')[0]).toContain('没有办成')
@@ -293,7 +294,7 @@ test('a complaint is not sent to its investigator before it has a version', asyn
   }
   const list = showTodos(Triage, { todos: [], reports: [report('a', 1)], answers })
   await list.opens('a')
-  await press('1')
+  await pressKeys('1')
   await waitFor(() => expect(list.page.querySelector('.redact')).not.toBeNull())
   expect(decided()).toEqual([])
 })
@@ -304,7 +305,7 @@ test('Q narrows the reports by words that stay out of every address', async () =
   const list = showTodos(Triage, { todos: [], reports, answers })
   await list.opens('pipe')
   const search = await waitUntil(
-    async () => (await press('q'), list.page.querySelector<HTMLInputElement>('.narrowing input')),
+    async () => (await pressKeys('q'), list.page.querySelector<HTMLInputElement>('.narrowing input')),
   )
   await enter(search, 'leak')
   await waitFor(() => expect(list.rows()).toEqual(['pipe']))

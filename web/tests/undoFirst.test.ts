@@ -5,6 +5,7 @@ import { startImport } from '../src/desk/imports/job'
 import { t } from '../src/desk/imports/undo/words'
 import { t as importWords } from '../src/desk/imports/words'
 import { account } from '../src/session/session'
+import { within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json, refusal } from './server'
 import { waitFor } from './waiting'
@@ -39,14 +40,10 @@ test('a file that contradicts an import offers its undoing, and is checked again
   await startImport({ source, grid: '', kind: 'persons', correct: false }, { dry_run: true, skip_faulty: true })
   const page = document.createElement('div')
   mount(page, Imports)
-  const findButton = (text: string) =>
-    [...page.querySelectorAll('button')].find(each => each.textContent?.trim() === text)
+  const { findButton, press } = within(page)
 
   await waitFor(() => expect(page.textContent).toContain(t.title))
-  for (const text of [t.undoClash, t.confirm]) {
-    await waitFor(() => expect(findButton(text)).toBeDefined())
-    findButton(text)!.click()
-  }
-  await waitFor(() => expect(findButton(importWords.take)).toBeDefined())
+  for (const text of [t.undoClash, t.confirm]) await press(text)
+  await waitFor(() => expect(findButton(importWords.take)?.textContent.trim()).toBe(importWords.take))
   expect(findButton(t.undoClash)).toBeUndefined()
 })

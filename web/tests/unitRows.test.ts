@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import UnitRows from '../src/desk/departments/UnitRows.vue'
 import FileImport from '../src/desk/reference/FileImport.vue'
+import { chooseFiles, enter, within } from './controls'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -47,11 +48,7 @@ test('matches that are made and taken back go with every later request', async (
   }
   const server = fakeServer(() => json({ job_id: 'j', dry_run: true, state: 'done', outcome }))
   const page = document.body.appendChild(document.createElement('div'))
-  const press = async (text: string) => {
-    const find = () => [...page.querySelectorAll('button')].find(each => each.textContent.includes(text))
-    await waitFor(() => expect(find()?.disabled).toBe(false))
-    find()!.click()
-  }
+  const { press } = within(page)
   const expectSent = async (same: object) => {
     const getLast = () => server.received.filter(each => each.method === 'POST').pop()!.body as FormData
     await waitFor(() => expect(JSON.parse(getLast().get('units') as string)).toEqual({ same }))
@@ -59,9 +56,7 @@ test('matches that are made and taken back go with every later request', async (
   }
   mount(page, FileImport, { only: 'units' })
   const input = page.querySelector<HTMLInputElement>('[type=file]')!
-  input.required = false
-  Object.defineProperty(input, 'files', { value: [new File(['a'], 'a.csv')] })
-  input.dispatchEvent(new Event('change'))
+  await chooseFiles(input, new File(['a'], 'a.csv'))
   page.querySelector('form')!.dispatchEvent(new Event('submit'))
 
   await press('采用建议：市场和食品监管分局')
@@ -70,7 +65,6 @@ test('matches that are made and taken back go with every later request', async (
   await press('不是“住房和城乡建设局”')
   await expectSent({ SCJ: 2, ZJJ: null })
   const picker = page.querySelectorAll('select')[1]!
-  picker.value = '3'
-  picker.dispatchEvent(new Event('change'))
+  await enter(picker, '3')
   await expectSent({ SCJ: 2, ZJJ: null, STJ: 3 })
 })

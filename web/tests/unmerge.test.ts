@@ -2,8 +2,9 @@ import { expect, test } from 'vitest'
 import Unmerge from '../src/case/centre/Unmerge.vue'
 import UnmergeSeveral from '../src/case/centre/UnmergeSeveral.vue'
 import { loadLocal } from '../src/storage/store'
-import { mount } from './pages'
-import { caseView, openPane } from './panes'
+import { typeInto } from './controls'
+import { mount, openAs } from './pages'
+import { caseView } from './panes'
 import { waitFor } from './waiting'
 
 function open() {
@@ -15,8 +16,7 @@ function open() {
 test('the reason for taking reports out of a case is there again when its page is', async () => {
   const before = open()
   await loadLocal('account')
-  before.reason.value = '是另一处漏水'
-  before.reason.dispatchEvent(new Event('input'))
+  await typeInto(before.reason, '是另一处漏水')
   await waitFor(async () => expect(await loadLocal('draft  unmerge main')).toBeDefined())
   before.unmount()
   const { reason } = open()
@@ -24,6 +24,6 @@ test('the reason for taking reports out of a case is there again when its page i
 })
 
 test('a report that was a main case says how many it takes along', async () => {
-  const { page } = openPane(Unmerge, 'dispatcher', { '/cases/c': caseView({ merged_count: 2 }) }, { caseId: 'c' })
+  const { page } = openAs('dispatcher', Unmerge, { caseId: 'c' }, { '/cases/c': caseView({ merged_count: 2 }) })
   await waitFor(() => expect(page.textContent).toContain('2件上报会随它一起移出'))
 })

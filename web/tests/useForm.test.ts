@@ -6,6 +6,7 @@ import { t } from '../src/forms/words'
 import { uuid } from '../src/lib/uuid'
 import { signOut } from '../src/session/session'
 import { allEntries, loadLocal, saveEntries, saveLocal, type Entry } from '../src/storage/store'
+import { typeInto } from './controls'
 import ExampleForm from './ExampleForm.vue'
 import { mount } from './pages'
 import { fakeServer, json, offline, refusal, type Received } from './server'
@@ -46,9 +47,7 @@ async function openTab(props = {}) {
     submit,
     alert: () => page.querySelector('[role=alert]')?.textContent?.trim(),
     async type(text: string, selector = '#title') {
-      find(selector).value = text
-      find(selector).dispatchEvent(new Event('input', { bubbles: true }))
-      await nextTick()
+      await typeInto(find(selector), text)
       await storedDraft()
     },
     async press() {

@@ -6,9 +6,9 @@ import PlaceSuggestions from '../src/desk/triage/PlaceSuggestions.vue'
 import Window from '../src/desk/window/Window.vue'
 import { uuid } from '../src/lib/uuid'
 import { places } from '../src/session/session'
-import { click, enter, field, fill, submit } from './controls'
-import { mount } from './pages'
-import { caseView, openPane } from './panes'
+import { enter, within } from './controls'
+import { mount, openAs } from './pages'
+import { caseView } from './panes'
 import { refusal } from './server'
 import { waitFor, waitUntil } from './waiting'
 
@@ -26,23 +26,23 @@ const RESIDENT = { '/people/callers': { account_id: 'resident', name: '王桂兰
 async function takeCall(answers: Record<string, object> = {}) {
   callAs(uuid())
   places.value = [...GRIDS, BUILDING] as PlaceView[]
-  const { page, posted } = openPane(
-    Window,
+  const { page, posted } = openAs(
     'hotline',
+    Window,
+    {},
     {
       '/people/callers': refusal(404, 'not_found'),
       '/people/callers/notes': { caller: 'noted' },
       '/cases': { case_id: 'c', number: 'N-1' },
       ...answers,
     },
-    {},
   )
-  await fill(page, '反映什么问题', '路灯不亮')
+  await within(page).fill('反映什么问题', '路灯不亮')
   return {
     page,
-    says: (text: string) => waitFor(() => expect(page.textContent).toContain(text)),
-    send(to = '/cases') {
-      submit(page)
+    says: within(page).says,
+    async send(to = '/cases') {
+      await within(page).submit()
       return waitUntil(() => posted().find(([path]) => path === to)?.[1])
     },
   }
@@ -50,25 +50,25 @@ async function takeCall(answers: Record<string, object> = {}) {
 
 test('a resident who calls has the case as her own, in the grid of her home', async () => {
   const { page, says, send } = await takeCall(RESIDENT)
-  await fill(page, '对方的电话', PHONE)
+  await within(page).fill('对方的电话', PHONE)
   await says('将按来电人的住址上报')
   expect(page.querySelector('#name')).toBeNull()
   expect(await send()).toMatchObject({ caller: 'resident', grid: 'g2' })
   await says('已上报，编号N-1')
-  expect((await field(page, '对方的电话')).value).toBe('')
+  expect((await within(page).field('对方的电话')).value).toBe('')
 })
 
 test('somebody else at her number gets neither her account nor her home', async () => {
   const { page, send } = await takeCall({ ...RESIDENT, ...NAMES_BUILDING })
-  await fill(page, '对方的电话', PHONE)
-  await click(page, '不是本人')
-  await fill(page, '怎么称呼', '李先生')
+  await within(page).fill('对方的电话', PHONE)
+  await within(page).press('不是本人')
+  await within(page).fill('怎么称呼', '李先生')
   expect(await send()).toMatchObject({ caller: 'noted', grid: 'g1' })
 })
 
 test('a call without a place asks for one', async () => {
   const { page, says } = await takeCall()
-  submit(page)
+  await within(page).submit()
   await says('请选择楼栋或网格。')
 })
 
@@ -82,15 +82,15 @@ test('a call without a number is reported openly, in the grid of its typed addre
 
 test('the dispatcher confirms the building that an address names', async () => {
   const view = caseView({ grid: 'g1', address: '一区二栋' })
-  const { page, posted } = openPane(PlaceSuggestions, 'dispatcher', NAMES_BUILDING, { view, text: '长椅断了' })
-  await click(page, '就在一区2号楼')
+  const { page, posted } = openAs('dispatcher', PlaceSuggestions, { view, text: '长椅断了' }, NAMES_BUILDING)
+  await within(page).press('就在一区2号楼')
   await waitFor(() => expect(posted()[1]).toMatchObject(['/cases/c/place', { building: 'b2' }]))
 })
 
 test('an earlier answer is given again, and shared if that is ticked', async () => {
   const { page, send } = await takeCall({ '/answers/search': { items: [{ answer: '带身份证办理。' }] } })
-  await click(page, '照此答复')
-  await click(page, '加入答复库')
+  await within(page).press('照此答复')
+  await within(page).press('加入答复库')
   expect(await send('/questions')).toMatchObject({ text: '路灯不亮', answer: '带身份证办理。', shared: true })
 })
 
@@ -99,10 +99,10 @@ test('a call stays in the form while another page is open', async () => {
   const page = document.body.appendChild(document.createElement('div'))
   onTestFinished(() => page.remove())
   const leave = mount(page, Window)
-  await fill(page, '对方的电话', PHONE)
-  await fill(page, '反映什么问题', '台阶裂了')
+  await within(page).fill('对方的电话', PHONE)
+  await within(page).fill('反映什么问题', '台阶裂了')
   leave()
   mount(page, Window)
-  await waitFor(async () => expect((await field(page, '反映什么问题')).value).toBe('台阶裂了'))
-  expect((await field(page, '对方的电话')).value).toBe(PHONE)
+  await waitFor(async () => expect((await within(page).field('反映什么问题')).value).toBe('台阶裂了'))
+  expect((await within(page).field('对方的电话')).value).toBe(PHONE)
 })

@@ -11,8 +11,9 @@ import { categories, places } from '../src/session/session'
 import ActionForm from '../src/steps/ActionForm.vue'
 import forms from '../src/steps/forms.json'
 import type { FieldValue, FormSchema } from '../src/steps/schema'
+import { chooseFiles } from './controls'
 import { AT, caseView, orderView, steps } from './panes'
-import { openAs } from './phone'
+import { openOnPhone } from './phone'
 import { waitFor } from './waiting'
 
 vi.mock('../src/media/photo', () => ({
@@ -44,7 +45,7 @@ test.each([
     step: 2,
     mine: role === 'resident',
   })
-  const { page } = await openAs(
+  const { page } = await openOnPhone(
     role,
     component,
     { view },
@@ -76,12 +77,17 @@ test.each(STEPS_OF_THE_LOOP)('the form of %s has all its fields, and sends them'
   const ids = { case_id: 'c', order_id: 'o', meeting_id: 'm', item_id: 'i', incident_id: null }
   const view = { ...ids, given, fixed: fields.some(({ name }) => name === 'media') ? { media: 'photo' } : {} }
   const role = step.endsWith('_check') ? 'grid_worker' : 'dispatcher'
-  const form = await openAs(role, ActionForm, { view, step }, { '/cases/c': caseView(), '/media': { media_id: 'm' } })
+  const form = await openOnPhone(
+    role,
+    ActionForm,
+    { view, step },
+    { '/cases/c': caseView(), '/media': { media_id: 'm' } },
+  )
   // A check that passes needs a reason only against an objection.
   const offered = answers.filter(([name]) => `${step}.${name}` !== 'pass_check.reason')
   for (const [name, value] of offered) {
     await form.find(`[data-field="${name}"]`)
-    if (!(name in given)) await form.type(`[data-field="${name}"] .input`, String(value))
+    if (!(name in given)) await form.fill(`[data-field="${name}"] .input`, String(value))
   }
   await form.submit()
   const body = await form.sent(path.slice(path.lastIndexOf('/')))
@@ -93,9 +99,9 @@ test.each([
   ['record_satisfied', '没有解决', '/visits/dissatisfied', 'reason'],
   ['reopen', '问题又出现了', '/reopening', 'reason'],
 ])('a reporter’s words go with %s', async (step, button, path, field) => {
-  const form = await openAs('resident', ReporterForm, { case: caseView({ actions: steps(step) }), lines: [] })
-  if (button) await form.tap(button)
-  await form.type('#said', '东门那盏')
+  const form = await openOnPhone('resident', ReporterForm, { case: caseView({ actions: steps(step) }), lines: [] })
+  if (button) await form.press(button)
+  await form.fill('#said', '东门那盏')
   await form.submit()
   expect(await form.sent(path)).toHaveProperty(field, '东门那盏')
 })
@@ -107,22 +113,21 @@ test.each([
   const actions = [{ step: 'pass_check', needs: ['point', 'photo'] }]
   const lines = ['work_order.completed', 'add_text'].map(step => ({ step, at: AT, quotes: [{ text: '还黑着' }] }))
   const view = caseView({ point: { longitude_deg: 113.5, latitude_deg: 37.8 }, actions })
-  const form = await openAs('grid_worker', CheckForm, { case: view, lines }, { '/media': { media_id: 'm' } })
+  const form = await openOnPhone('grid_worker', CheckForm, { case: view, lines }, { '/media': { media_id: 'm' } })
   const camera = await form.find('[type=file]')
-  Object.defineProperty(camera, 'files', { value: [new File([], 'lamp.jpg')] })
-  camera.dispatchEvent(new Event('change'))
+  await chooseFiles(camera, new File([], 'lamp.jpg'))
   await form.find('.shot')
   ;(await form.find('.choice label', choice)).querySelector('input')!.click()
-  await form.type(field, '看过了')
-  await form.type('#afar', '位置标错了')
+  await form.fill(field, '看过了')
+  await form.fill('#afar', '位置标错了')
   await form.submit()
   expect(await form.sent(path)).toMatchObject({ reason: '看过了', afar_reason: '位置标错了', evidence: ['m'] })
 })
 
 test('a note goes to the colleague who is chosen', async () => {
   const items = [{ account_id: 'zhou', name: '周志强', roles: ['dispatcher'] }]
-  const form = await openAs('clerk', NoteForm, { caseId: 'c' }, { '/cases/c/colleagues': { items } })
-  await form.type('#note', '先问物业')
+  const form = await openOnPhone('clerk', NoteForm, { caseId: 'c' }, { '/cases/c/colleagues': { items } })
+  await form.fill('#note', '先问物业')
   ;(await form.find('#to')).click()
   ;(await form.find('[role=option]', '周志强')).click()
   await form.submit()
