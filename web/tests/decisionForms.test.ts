@@ -4,6 +4,7 @@ import electionDesk from '../../tests/support/answers/governance.election_desk.j
 import voteView from '../../tests/support/answers/governance.vote_view.json'
 import type { VoteView } from '../src/api/types'
 import BoxPlan from '../src/decisions/boxes/plan/BoxPlan.vue'
+import AnswerForm from '../src/decisions/courtyard/AnswerForm.vue'
 import DoorAnswers from '../src/decisions/courtyard/DoorAnswers.vue'
 import NoticeForm from '../src/decisions/notice/NoticeForm.vue'
 import OwnObjectionForm from '../src/decisions/objections/OwnObjectionForm.vue'
@@ -75,6 +76,13 @@ describe('hens in a courtyard', () => {
     await press('打印海报')
     const poster = (await waitUntil(() => document.querySelector('.print-out'))).textContent
     expect(['不是法定表决', '不再养', '占100%'].map(each => poster.includes(each))).toEqual([true, true, false])
+  })
+
+  test('get a resident’s answer', async () => {
+    const { tick, press, posts } = openAs('resident', AnswerForm, { consultation })
+    await tick('不再养')
+    await press('提交')
+    await posts(['/consultations/k/answers', { option: 1 }])
   })
 
   test('are asked about at the door', async () => {

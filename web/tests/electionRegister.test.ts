@@ -49,7 +49,11 @@ test('article 19: a signing list marks the dead and the lapsed mandate, and says
     departures: ['died', null],
     has_lapsed_proxy: true,
   }
-  const answers = { '/places': NOTHING, '/categories': NOTHING, '/votes/v/boxes/signing-list': { items: [line] } }
+  const answers = {
+    '/places': NOTHING,
+    '/categories': NOTHING,
+    '/votes/v/boxes/signing-list': { items: [line], edition: 2 },
+  }
   within(openAs('committee', SigningList, { vote, box: {} }, answers).page)
     .findButton('打印签到名册')!
     .click()
@@ -57,7 +61,7 @@ test('article 19: a signing list marks the dead and the lapsed mandate, and says
   expect(sheet.querySelector('.signing-list > table tbody')!.textContent).toMatch(
     /赵德明【已去世】.孙桂芳\s*委托已失效/,
   )
-  expect(sheet.textContent).toContain('本人到场的，核对身份后照常发票')
+  expect(sheet.textContent).toMatch(/本人到场的，核对身份后照常发票.*第2版/s)
 })
 
 test('article 19: no mandate is printed with a candidate as its proxy', async () => {

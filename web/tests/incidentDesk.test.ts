@@ -92,3 +92,29 @@ test('the dispatcher starts a roll call, and looks up who has not been reached',
   await says('13900000001')
   await posts(['/incidents/i/roll-call', undefined], ['/incidents/i/roll-call/lookup', { building: 'b1' }])
 })
+
+/** Open the steps of an incident that has resumed everywhere but in building 2. */
+function openResumed() {
+  const buildings = [1, 2, 3].map(at => ({ code: `b${at}`, tier: 'building', parent: 'g1', name_zh: `${at}号楼` }))
+  places.value = [{ code: 'g1', tier: 'grid', parent: 'c1' }, ...buildings] as typeof places.value
+  const area = { places: ['g1'], grids: ['g1'], restored: ['b2'], still_affected: ['b1', 'b3'] }
+  const incident = { ...view.incident, ...area, incident_id: 'j', resumed_at: AT, latest: { text: '正在抢修。' } }
+  return openAs('dispatcher', Updates, { id: 'j', isAnswered: false }, { '/incidents/j/public': incident })
+}
+
+test('one building is recorded as restored, and another as affected again', async () => {
+  const { press, tick, sends } = openResumed()
+  await press('登记恢复的楼栋')
+  await tick('1号楼')
+  await tick('2号楼')
+  await press('发布并通知这些楼栋')
+  await sends('/incidents/j/end', { restored: ['b1'], still_affected: ['b2'] })
+})
+
+test('a resumed incident asks for a new estimate, which keeps the last words', async () => {
+  const { press, fill, submit, sends } = openResumed()
+  await press('填写新的预计时间')
+  await fill('预计恢复时间', '2099-01-01T14:30')
+  await submit()
+  await sends('/incidents/j/updates', { text: '正在抢修。', estimate: expect.stringMatching(/T(14|06):30/) })
+})

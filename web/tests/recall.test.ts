@@ -42,3 +42,13 @@ test('article 20: a recall offers the members in office, and takes the form of t
     roll_kind: 'representatives',
   })
 })
+
+test('where no term is on record, a recall names the member and who elected them', async () => {
+  const { fill, tick, press, sent } = openAs('committee', RecallForm, { matter: { ...matter, title: '罢免一名委员' } })
+  await fill('要求罢免的成员', 'other')
+  await fill('姓名', '钱大年')
+  await tick('每户代表')
+  await tick('已核对书面联名')
+  await press('发起罢免并公布名册')
+  expect(await sent('/votes')).toMatchObject({ title: '罢免居民委员会成员钱大年', roll_kind: 'households' })
+})

@@ -140,3 +140,14 @@ test('somebody off the register gets the numbers and announcements of the buildi
   page.querySelector<HTMLElement>('.tiles button')!.click()
   await waitFor(() => expect(page.querySelector('a[href="tel:00001"]')).not.toBeNull())
 })
+
+test('a winner is led to her account, an election committee to its letters, a supervisor to the books', async () => {
+  const terms = [
+    { election_id: 'won', posts: [{ is_yours: true, is_active: false }] },
+    { election_id: 'led', posts: [{ invite_by: 'letter' }] },
+  ]
+  const { texts } = open(MyCommunity, { '/me/offices': { terms, supervised: ['c'] } })
+  await waitFor(() => expect(texts('a[href="/office/won"]').join()).toContain('您已当选居委会成员'))
+  expect(texts('a[href="/office/led"]').join()).toContain('有当选人还没有启用账号')
+  expect(texts('a[href="/books/c"]').join()).toContain('查阅社区账目')
+})

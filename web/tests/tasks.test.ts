@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest'
+import { exportTable } from '../src/desk/lists/exporting'
 import ProposalForm from '../src/desk/tasks/ProposalForm.vue'
 import ReportForm from '../src/desk/tasks/ReportForm.vue'
 import { describeRequest } from '../src/desk/tasks/task'
@@ -10,6 +11,7 @@ import { openAs } from './pages'
 import { openPane } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
+vi.mock('../src/desk/lists/exporting')
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: unknown, { slots }: { slots: { default(): unknown } }) => slots.default(),
 }))
@@ -85,4 +87,21 @@ test.each([
   expect(!!openAs('department', TaskCard, { task, item: undefined, forDistrict: false }).findButton('下载名单')).toBe(
     isOffered,
   )
+})
+
+test('a department saves the released names, the counts and a file of the report', async () => {
+  communities.value = [{ code: 'c02', name_zh: '段南沟' }] as typeof communities.value
+  const reports = [{ at: '2026-03-02T01:00:00Z', counts: { people: 2, households: 1 }, evidence: [{ media_id: 'm' }] }]
+  const releases = [{ at: '2026-03-01T01:00:00Z', until: '2099-01-01T00:00:00Z', columns: ['name'] }]
+  const task = { ...aTask('e'), community: 'c02', reports, releases }
+  const answers = { '/tasks/e/names': { columns: ['name'], rows: [{ cells: ['王芳'] }, { cells: ['李强'] }] } }
+  const { press, received } = openAs('department', TaskCard, { task, item: undefined, forDistrict: false }, answers)
+  await press('下载名单')
+  await waitFor(() => expect(exportTable).toHaveBeenLastCalledWith('段南沟', ['姓名'], [['王芳'], ['李强']]))
+  await press('导出汇总数')
+  expect(exportTable).toHaveBeenLastCalledWith('段南沟', ['社区', '人数', '户数'], [['段南沟', 2, 1]])
+  const save = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue()
+  await press('附件1')
+  await waitFor(() => expect(save.mock.contexts[0]).toHaveProperty('download', '附件1'))
+  expect(received.map(({ path }) => path)).toContain('/tasks/e/media/m')
 })
