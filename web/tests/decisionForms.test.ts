@@ -7,9 +7,11 @@ import BoxPlan from '../src/decisions/boxes/plan/BoxPlan.vue'
 import AnswerForm from '../src/decisions/courtyard/AnswerForm.vue'
 import DoorAnswers from '../src/decisions/courtyard/DoorAnswers.vue'
 import NoticeForm from '../src/decisions/notice/NoticeForm.vue'
+import ObjectionForm from '../src/decisions/objections/ObjectionForm.vue'
 import OwnObjectionForm from '../src/decisions/objections/OwnObjectionForm.vue'
 import AppraisalForm from '../src/desk/decisions/appraisal/AppraisalForm.vue'
 import AddElected from '../src/desk/decisions/assembly/AddElected.vue'
+import CorrectionForm from '../src/desk/decisions/consultation/CorrectionForm.vue'
 import NewSmallMatter from '../src/desk/decisions/consultation/NewSmallMatter.vue'
 import RecordForm from '../src/desk/decisions/consultation/RecordForm.vue'
 import SmallMatter from '../src/desk/decisions/consultation/SmallMatter.vue'
@@ -26,6 +28,7 @@ import CommitteeForm from '../src/elections/committee/CommitteeForm.vue'
 import HandoverForm from '../src/elections/office/HandoverForm.vue'
 import PostRow from '../src/elections/office/PostRow.vue'
 import PostsForm from '../src/elections/round/PostsForm.vue'
+import RoundStepForm from '../src/elections/round/RoundStepForm.vue'
 import { places } from '../src/session/session'
 import { openAs } from './pages'
 import { fakeServer, json } from './server'
@@ -110,6 +113,23 @@ describe('hens in a courtyard', () => {
     await fill('地点', '1号楼前')
     await press('发布')
     await posts(['/small-hearings', { ...matter, venue: '1号楼前' }])
+  })
+
+  test('get a corrected notice, which keeps what was not changed', async () => {
+    const hearing = {
+      ...matter,
+      small_hearing_id: 'h',
+      held_at: vote.closes_at,
+      venue: '楼前',
+      places: [{ code: 'b' }],
+    }
+    const { fill, press, sent } = openAs('committee', CorrectionForm, { matter: hearing, step: 'correct' })
+    await fill('地点', '活动室')
+    await fill('原因', '下雨')
+    await press('发布')
+    const body = await sent('/small-hearings/h/corrections')
+    expect(body).toMatchObject({ title: matter.title, venue: '活动室', reason: '下雨', erase_earlier: false })
+    expect(body).not.toHaveProperty('places')
   })
 
   test('get a record whose words outlast a refusal and a reload', async () => {
@@ -284,6 +304,23 @@ describe('an election committee', () => {
     const objections = [{ about: 'conduct' }, { about: 'roll' }, { about: 'result', answered_at: vote.closes_at }]
     fakeServer(() => json({ ...round, objections, items: [{ ...election, rounds: [round] }] }))
     expect(await loadOverseenElections()).toMatchObject([{ unanswered: [{ about: 'conduct' }] }])
+  })
+
+  test.each([
+    ['roll', '/votes/v/objections'],
+    ['conduct', '/votes/v/complaints'],
+  ])('has what is said of its %s at the window sent to %s', async (to, path) => {
+    const { fill, submit, posts } = openAs('clerk', ObjectionForm, { id: 'v', to })
+    await fill('哪里不对', '我家不在名册上。')
+    await submit()
+    await posts([path, { text: '我家不在名册上。' }])
+  })
+
+  test('loses a round that the district declares void', async () => {
+    const { fill, press, posts } = openAs('dispatcher', RoundStepForm, { round: { vote }, step: 'void' })
+    await fill('[data-field=reason] textarea', '有人贿选。')
+    await press('宣告无效')
+    await posts(['/votes/v/voiding', { reason: '有人贿选。' }])
   })
 
   test('loses its election when the district calls it off', async () => {
