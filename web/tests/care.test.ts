@@ -283,3 +283,11 @@ test('the other party of a mediation reads the agreement', async () => {
   const answers = { '/cases/c/proceeding': { proceeding, conclusion_text: '十点以后不挪家具' } }
   await (await openOnPhone('resident', PartyMediation, {}, answers)).says('十点以后不挪家具')
 })
+
+test('a confidence stays one when it is corrected', async () => {
+  const diary = await openDiary({ ...ENTRY, confidential: true })
+  await diary.press('更正')
+  await diary.fill('听到什么', '想搬去姐姐家')
+  await diary.submit()
+  expect(await diary.sent('/corrections')).toMatchObject({ heard: '想搬去姐姐家', confidential: true })
+})

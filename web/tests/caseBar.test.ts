@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { h } from 'vue'
+import watches from '../../tests/support/answers/registry.watches.json'
 import type { Role } from '../src/api/types'
 import { formatTimeLeft } from '../src/case/queue/due'
 import CasePane from '../src/desk/queue/CasePane.vue'
@@ -31,15 +32,18 @@ interface Setting {
   /** The case's order, which a department opens as its own. */
   order?: object
   proceeding?: object
+  /** The neighbour watches that the case came from. */
+  watched?: object
   props?: object
   slots?: Record<string, () => unknown>
 }
 
-async function show(role: Role, { view, order, proceeding, props, slots }: Setting) {
+async function show(role: Role, { view, order, proceeding, watched, props, slots }: Setting) {
   const answers: Record<string, object> = {
     '/cases/c1': { ...CASE, ...view },
     '/cases/c1/danger/contact': { name: '王女士', phone: '12000000000' },
     '/cases/c1/earlier': { place: [{ ...CASE, case_id: 'before', excerpt: '路灯闪烁' }] },
+    '/watches?case_id=c1': watched ?? { items: [] },
     '/cases/c1/timeline': { entries: [] },
     '/cases/c1/orders': { items: order ? [{ ...ORDER, ...order }] : [] },
     '/cases/c1/proceeding': { case_id: 'c1', ...proceeding },
@@ -257,3 +261,12 @@ test.each([
   [47 * HOUR_MS, '1天23小时'],
   [40 * MINUTE_MS, '40分钟'],
 ])('%i ms left read %s', (ms, text) => expect(formatTimeLeft(ms)).toBe(text))
+
+test.each(['dispatcher', 'department'] as const)('the %s reads the address of a watch beside its case', async role => {
+  const { page } = await show(role, {
+    view: { danger: true },
+    ...(role === 'department' && { order: { danger: true } }),
+    watched: watches,
+  })
+  await within(page).find('li', watches.items[0]!.address.zh)
+})

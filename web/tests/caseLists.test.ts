@@ -5,6 +5,7 @@ import Orders from '../src/desk/orders/Orders.vue'
 import { enter, pressKeys, within } from './controls'
 import { openAs } from './pages'
 import { AT, caseView, orderView, steps } from './panes'
+import { json } from './server'
 import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
@@ -108,4 +109,26 @@ test('a department applies, saves and deletes a filter', async () => {
   expect((await waitUntil(() => received.find(({ path }) => path === '/me/filters/copy'))).body).toEqual(saved)
   await within(page).press('×')
   await waitFor(() => expect(received).toContainEqual(request('DELETE', '/me/filters/lamps')))
+})
+
+test('an order that is chosen while a search is on its way closes if it is not found', async () => {
+  let answer: ((response: Response) => void) | undefined
+  const search = () => new Promise<Response>(resolve => (answer = resolve))
+  const { page, opens, fill, says } = openOrders({ '/department/orders/search': search })
+  await opens('路灯a')
+  await fill('[type=search]', '井盖')
+  const finishSearch = await waitUntil(() => answer)
+  await pressKeys('ArrowDown')
+  await opens('路灯')
+  finishSearch(json({ items: [] }))
+  await says('没有找到')
+  expect(page.querySelector('article')).toBeNull()
+})
+
+test('all orders are ticked at once, and those that wait are signed for', async () => {
+  const items = [orderView({ order_id: 'a' }), orderView({ order_id: 'b', state: 'offered' })]
+  const { tick, press, posts } = openOrders({ '/department/orders?order=due&limit=20': { items } })
+  await tick('全选')
+  await press('签收')
+  await posts(['/department/orders/b/signature', {}])
 })

@@ -2,7 +2,6 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { h, type Ref } from 'vue'
 import type { Account } from '../src/api/types'
 import App from '../src/app/App.vue'
-import PendingDangers from '../src/danger/PendingDangers.vue'
 import { findHome, listSections } from '../src/desk/desks'
 import Frame from '../src/desk/Frame.vue'
 import MessagesFrame from '../src/desk/frame/MessagesFrame.vue'
@@ -52,8 +51,9 @@ test('the frame marks the open section and its tab, and ? leads to the manual', 
 test('a danger shows on any page and in its title, and leads to the alarm', async () => {
   navigate('/desk/cases')
   const items = [{ case_id: 'gas', text: '煤气味', certain: true, reported_at: AT }]
-  const { page } = openAs('dispatcher', PendingDangers, {}, { '/desks/dangers': { items } })
-  await waitFor(() => expect(texts(page, 'a[href="/desk"] b')).toEqual(['1件生命危险待确认']))
+  const { page } = openAs('dispatcher', Frame, {}, { '/desks/dangers': { items } })
+  await vi.dynamicImportSettled()
+  await waitFor(() => expect(texts(page, 'a[href="/desk"] b')).toContain('1件生命危险待确认'))
   expect(document.title).toContain('生命危险待确认')
 })
 

@@ -4,10 +4,14 @@ import NoteForm from '../src/case/NoteForm.vue'
 import OrderPane from '../src/desk/orders/OrderPane.vue'
 import VisitPane from '../src/desk/visits/VisitPane.vue'
 import Window from '../src/desk/window/Window.vue'
+import { loadFileBytes } from '../src/storage/store'
 import { openAs } from './pages'
 import { caseView, orderView, steps, TODO } from './panes'
-import { waitFor } from './waiting'
+import { waitFor, waitUntil } from './waiting'
 
+vi.mock('../src/media/photo', () => ({
+  prepareUpload: async () => ({ key: 'photo', type: 'image/jpeg', preview: 'data:,', bytes: new ArrayBuffer(1) }),
+}))
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: unknown, { slots }: { slots: { default(): unknown } }) => slots.default(),
 }))
@@ -37,4 +41,21 @@ test.each([
   before.unmount()
   const field = await (await open()).field(label)
   await waitFor(() => expect(field.value).toBe(WORDS))
+})
+
+test('the photo of a completion outlasts the session and the page', async () => {
+  async function open() {
+    callAs('officer')
+    signedOut.value = false
+    const screen = openAs('department', OrderPane, { todo: TODO }, ANSWERS)
+    await screen.press('办结')
+    return screen
+  }
+  const before = await open()
+  await before.attach('form [type=file]', new File([], 'lamp.jpg'))
+  await waitUntil(() => loadFileBytes('photo'))
+  signedOut.value = true
+  before.unmount()
+  const after = await open()
+  await after.find('form li img')
 })

@@ -9,6 +9,9 @@ import { typeInto } from './controls'
 import { openAs } from './pages'
 import { waitFor, waitUntil } from './waiting'
 
+vi.mock('../src/media/photo', () => ({
+  prepareUpload: async () => ({ key: 'photo', type: 'image/jpeg', preview: 'data:,', bytes: new ArrayBuffer(1) }),
+}))
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
 }))
@@ -50,9 +53,9 @@ test('pictures come from files or from the HTML, and never from an address', () 
   expect(readClipboard(cells)).toMatchObject({ text: '漏水', files: [] })
 })
 
-async function openWindow() {
+async function openWindow(answers = {}) {
   callAs(uuid())
-  const pane = openAs('hotline', Window)
+  const pane = openAs('hotline', Window, {}, answers)
   const notes = await waitUntil(() => pane.page.querySelector('.pasted'))
   const field = pane.page.querySelector<HTMLTextAreaElement>('#text')!
   async function paste(data: DataTransfer, target: Element = field) {
@@ -143,4 +146,15 @@ test('the field for a phone number and other forms take their own pastes', async
   for (const target of [page.querySelector('#phone')!, other])
     expect((await paste(clipboard('13900000001'), target)).defaultPrevented).toBe(false)
   expect(field.value).toBe('')
+})
+
+test('a pasted picture goes with its call, and not with the next', async () => {
+  const answers = { '/people/callers': { account_id: 'a', grid: 'g' }, '/media': { media_id: 'm' } }
+  const { page, paste, fill, find, submit, sent } = await openWindow({ ...answers, '/cases': { case_id: 'c' } })
+  await fill('对方的电话', '12087650003')
+  await paste(clipboard('路灯不亮', '', [PICTURE]))
+  await find('.shot')
+  await submit()
+  expect(await sent('/cases')).toMatchObject({ text: '路灯不亮', evidence: ['m'] })
+  await waitFor(() => expect(page.querySelector('.shot')).toBeNull())
 })

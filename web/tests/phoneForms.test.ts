@@ -8,12 +8,14 @@ import Facts from '../src/case/Facts.vue'
 import { createNames } from '../src/case/names'
 import AddEvidence from '../src/case/steps/AddEvidence.vue'
 import AskPlace from '../src/case/steps/AskPlace.vue'
-import { enqueue, entries } from '../src/outbox/outbox'
+import PhoneSteps from '../src/case/steps/PhoneSteps.vue'
+import { enqueue, entries, flushOutbox } from '../src/outbox/outbox'
 import Messages from '../src/pages/Messages.vue'
 import Frame from '../src/phone/Frame.vue'
 import OutboxEntries from '../src/phone/OutboxEntries.vue'
 import { chooseFiles } from './controls'
-import { AT, caseView } from './panes'
+import { allEntries } from '../src/storage/store'
+import { AT, caseView, orderView, steps } from './panes'
 import { openOnPhone } from './phone'
 import { offline, refusal } from './server'
 import { waitFor } from './waiting'
@@ -104,4 +106,40 @@ test('a full phone says that the page must stay open, and asks before it closes'
   await enqueue({ kind: 'report', path: '/cases', title: '纸箱', body: { text: '纸箱', channel: 'app' } })
   await frame.find('[role=alert]', '不要关闭本页')
   expect(dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false)
+})
+
+test('an order is signed for and completed without a network, and both arrive in turn', async () => {
+  const order = orderView({ state: 'offered', actions: steps('sign') })
+  const form = await openOnPhone('department', PhoneSteps, { view: null, order, title: '路灯', modelValue: '' }, UPLOAD)
+  const { handler } = form.server
+  form.server.handler = offline
+  await form.press('签收')
+  await form.attach('[type=file]', new File([], 'lamp.jpg'))
+  await form.find('.shot')
+  await form.fill('#result', '换了灯泡')
+  await form.tick('电话')
+  await form.submit()
+  await waitFor(() => expect(entries.value).toHaveLength(2))
+  form.server.handler = handler
+  await flushOutbox()
+  expect(await form.sent('/completion')).toMatchObject({ text: '换了灯泡', evidence: ['m'] })
+  expect(
+    form
+      .posted()
+      .map(([path]) => path)
+      .slice(-3),
+  ).toEqual(['/department/orders/o/signature', '/media', '/department/orders/o/completion'])
+})
+
+test('the last trace of an anonymous report can be removed from the phone', async () => {
+  const answers = { '/cases': { case_id: 'c', number: 'N1' } }
+  const list = await openOnPhone('resident', () => h(OutboxEntries, { entries: entries.value }), {}, answers)
+  await enqueue({
+    kind: 'report',
+    path: '/cases',
+    title: '加盖',
+    body: { text: '加盖', anonymous: true, channel: 'app' },
+  })
+  await list.press('从这部手机上删除')
+  await waitFor(async () => expect(JSON.stringify(await allEntries())).not.toContain('N1'))
 })

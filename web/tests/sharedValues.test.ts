@@ -35,6 +35,7 @@ const server = askPython<{
   states: Record<string, Text>
   glossaryOfFigures: string
   recordedSteps: string[]
+  healthChecks: string[]
   reachM: number
   storedSentences: string[]
   screensOfManual: string[]
@@ -104,7 +105,7 @@ test('each step in the story of a case has a name', () =>
   expect(server.recordedSteps.filter(step => !(step in caseWords.deeds))).toEqual([]))
 
 test('no failing health check is shown by its code', () =>
-  expect(['database', 'broker', 'relays'].filter(check => !operationsWords.failing[check])).toEqual([]))
+  expect(server.healthChecks.filter(check => !operationsWords.failing[check])).toEqual([]))
 
 test('the form of a check has the reach that intake enforces', () => expect(MAX_DISTANCE_M).toBe(server.reachM))
 

@@ -40,6 +40,7 @@ async function takeCall(answers: Record<string, object> = {}) {
   await within(page).fill('反映什么问题', '路灯不亮')
   return {
     page,
+    posted,
     says: within(page).says,
     async send(to = '/cases') {
       await within(page).submit()
@@ -59,11 +60,12 @@ test('a resident who calls has the case as her own, in the grid of her home', as
 })
 
 test('somebody else at her number gets neither her account nor her home', async () => {
-  const { page, send } = await takeCall({ ...RESIDENT, ...NAMES_BUILDING })
+  const { page, send, posted } = await takeCall({ ...RESIDENT, ...NAMES_BUILDING })
   await within(page).fill('对方的电话', PHONE)
   await within(page).press('不是本人')
   await within(page).fill('怎么称呼', '李先生')
   expect(await send()).toMatchObject({ caller: 'noted', grid: 'g1' })
+  expect(posted()).toContainEqual(['/people/callers/notes', { phone: PHONE, name: '李先生' }])
 })
 
 test('a call without a place asks for one', async () => {

@@ -188,3 +188,11 @@ test('a watch that lacks a neighbour is today’s work, even after today’s sig
   open()
   await waitFor(() => expect(listWatches().map(({ group }) => group)).toEqual(['today']))
 })
+
+test('a confidential promise is listed without its words and its door', async () => {
+  const items = [commitment('promise', '妇联', 0, { confidential: true })]
+  fakeServer(({ path }) => json({ written: {}, items: path === DAY_LISTS.round ? items : [] }))
+  const { page, rows } = open()
+  await waitFor(() => expect(rows()).toEqual(['保密事项，点开查看']))
+  expect(page.textContent).not.toContain('妇联')
+})
