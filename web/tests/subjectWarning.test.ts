@@ -42,7 +42,8 @@ test('an election or a recall has one procedure, so the first form does not ask 
 
 test('the details of a matter follow its question into the form of each procedure', async () => {
   callAs('somebody without a draft')
-  const { page, says } = openAs('committee', NewMatter, {}, { '/topics/subjects': answers['/topics/subjects'] })
+  const known = { '/topics/subjects': answers['/topics/subjects'], '/representatives': { members: [] } }
+  const { page, says } = openAs('committee', NewMatter, {}, known)
   const holds = (label: string, text: string) =>
     waitFor(async () => expect((await within(page).field(label)).value).toBe(text))
   await says('其他公共事务')
