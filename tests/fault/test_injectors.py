@@ -1,6 +1,7 @@
 """Each fault is injected into an idle cell and healed; afterwards the cell works as before."""
 
 import time
+from collections.abc import Iterator
 
 import psycopg
 import pytest
@@ -10,7 +11,7 @@ from ops.ports import LOOPBACK
 from ops.runtime.department_settings import read_settings
 from ops.waiting import wait_until
 from services.registry.demo import PASSWORD
-from tests.support.cells import RunningCell
+from tests.support.cells import RunningCell, fault_target
 from tools.bench.loop import Loops
 from tools.bench.participants import DEPARTMENT, sign_in_participants
 from tools.fault.faults.departments import list_department_faults
@@ -46,6 +47,13 @@ ADD_WAITING = (
     "INSERT INTO inbox_waiting (source, aggregate, sequence, event_id, body) "
     "VALUES ('intake', 'nobody', 2, gen_random_uuid(), '')"
 )
+
+
+@pytest.fixture(scope="module")
+def target() -> Iterator[Target]:
+    """A cell apart: the last two tests count all its cases, and spoil an inbox."""
+    with fault_target("injected") as made:
+        yield made
 
 
 def inject_and_heal(target: Target, fault: Fault) -> Measurements:
