@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { nextTick } from 'vue'
 import CaseTable from '../src/desk/cases/CaseTable.vue'
 import { showCasesWith } from '../src/desk/cases/filterState'
 import Orders from '../src/desk/orders/Orders.vue'
+import { account } from '../src/session/session'
 import { enter, pressKeys, within } from './controls'
 import { openAs } from './pages'
 import { AT, caseView, orderView, steps } from './panes'
@@ -12,8 +14,11 @@ vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: object, { slots }: { slots: { default: () => unknown } }) => slots.default(),
 }))
 
-beforeEach(() => {
+beforeEach(async () => {
   Element.prototype.scrollIntoView = () => {}
+  // A change of account forgets search words, so it must come before them.
+  account.value = { account_id: 'me' } as typeof account.value
+  await nextTick()
 })
 afterEach(() => history.pushState(null, '', '/'))
 
@@ -28,7 +33,8 @@ function openTable(filters: Parameters<typeof showCasesWith>[0], answers: Record
 }
 
 test('a view is saved without its search words', async () => {
-  const { page, received } = openTable({ q: '王桂兰', category: '0202' })
+  const { page, received, sent } = openTable({ q: '王桂兰', category: '0202' })
+  expect(await sent('/cases/table')).toMatchObject({ q: '王桂兰' })
   await within(page).press('保存视图')
   await within(page).fill('名称', 'lamps')
   await within(page.querySelector('dialog[open]')!).submit()
