@@ -7,10 +7,14 @@ import pytest
 
 from services.dispatch.work_order import lifecycle as orders
 from services.intake.case import lifecycle as cases
+from tests.e2e import walks_cases, walks_incidents, walks_orders, walks_tickets, walks_time
 from tests.e2e.walking import WALKS, Row, Trail, Walk
 from tests.support import clock
 
 pytestmark = pytest.mark.slow
+
+# Importing these modules registers their walks.
+PLACES = (walks_cases, walks_incidents, walks_orders, walks_tickets, walks_time)
 
 
 def rows_of(table: Any) -> set[Row]:
