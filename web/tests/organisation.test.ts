@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { defineComponent, type Component } from 'vue'
 import { url } from '../src/api/routes'
 import Organisation from '../src/desk/organisation/Organisation.vue'
@@ -13,9 +13,13 @@ import { waitFor } from './waiting'
 const frame = vi.hoisted(() => () => ({ default: onlyContent() }))
 vi.mock('../src/desk/Panes.vue', frame)
 vi.mock('../src/phone/Frame.vue', frame)
-HTMLDialogElement.prototype.showModal = HTMLDialogElement.prototype.close = () => {}
-// happy-dom divides in floating point, so that no amount is a multiple of 0.01.
-Object.defineProperty(ValidityState.prototype, 'stepMismatch', { get: () => false })
+// All test files share these prototypes, and only spies are restored.
+beforeEach(() => {
+  vi.spyOn(HTMLDialogElement.prototype, 'showModal').mockReturnValue()
+  vi.spyOn(HTMLDialogElement.prototype, 'close').mockReturnValue()
+  // happy-dom divides in floating point, so that no amount is a multiple of 0.01.
+  vi.spyOn(ValidityState.prototype, 'stepMismatch', 'get').mockReturnValue(false)
+})
 
 function onlyContent(): Component {
   return defineComponent({ inheritAttrs: false, setup: (_, context) => () => context.slots.default?.() })
