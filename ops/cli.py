@@ -191,8 +191,8 @@ def check() -> None:
 
 
 @main.command(context_settings=_PASSED_ON, hidden=not IS_CHECKOUT)
-@click.option("--ci", is_flag=True, help="Run what CI runs, within 25 minutes.")
-@click.option("--all", "everything", is_flag=True, help="Run that and the long tests, within an hour.")
+@click.option("--ci", is_flag=True, help="Run what CI runs.")
+@click.option("--all", "everything", is_flag=True, help="Run that and the long tests.")
 @click.option("--release", is_flag=True, help="Run the checks that need another system or an idle machine.")
 @click.option("--part", "parts", multiple=True, metavar="NAME", help="Run this part; may be repeated.")
 @click.option("--list", "list_only", is_flag=True, help="Name the parts instead of running them.")
