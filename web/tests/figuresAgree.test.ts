@@ -48,7 +48,7 @@ function show(component: Component, onlyLastYear: object[] = []) {
     const days = { since: searchParams.get('since'), until: searchParams.get('until'), at }
     const isLastYear = Date.now() - Date.parse(days.since!) > 300 * 86_400_000
     const answers: Record<string, object> = {
-      '/figures': { ...days, groups: [{ group: '*', figures: RATES }] },
+      '/figures': { ...days, since: days.since ?? '2026-01-01', groups: [{ group: '*', figures: RATES }] },
       '/figures/overview': overview,
       '/figures/workload': { ...days, communities, departments },
       '/figures/review': { ...days, groups: isLastYear ? [...groups, ...onlyLastYear] : groups },
@@ -97,4 +97,5 @@ test('the report goes back by a week', async () => {
   await waitFor(() => expect(page.textContent).toContain('3月9日至'))
   await within(page).press('上一周')
   await waitFor(() => expect(page.textContent).toContain('3月2日至'))
+  await waitFor(() => expect(page.textContent).toContain('1月1日至3月8日'))
 })
