@@ -16,7 +16,6 @@ from contracts.intake.views.hotline import (
     SheetKind,
     TicketCases,
     TicketResults,
-    TicketWording,
 )
 from contracts.limits import Cursor, Search, limited
 
@@ -80,13 +79,6 @@ class FindTickets(IntakeQuery[TicketCases]):
     tickets: tuple[str, ...]
 
 
-class FindChangedTickets(IntakeQuery[tuple[str, ...]]):
-    """The numbers of those tickets whose case lacks a sentence or the address of their wording."""
-
-    method: ClassVar[str] = "find_changed_tickets"
-    wordings: tuple[TicketWording, ...]
-
-
 class FindTicketResults(IntakeQuery[TicketResults]):
     """The city's tickets with their results and replies.
 
@@ -106,13 +98,6 @@ class RecogniseDangers(IntakeQuery[tuple[int, ...]]):
 
     method: ClassVar[str] = "recognise_dangers"
     texts: tuple[str, ...]
-
-
-class FindRaisedDangers(IntakeQuery[tuple[str, ...]]):
-    """The digests among these for which an import has already alerted the dispatchers."""
-
-    method: ClassVar[str] = "find_raised_dangers"
-    digests: tuple[str, ...]
 
 
 class GetColumns(IntakeQuery[ColumnMapping]):

@@ -4,18 +4,16 @@ import re
 from datetime import date
 
 from chassis.masking import MASK, find_numbers, mask_numbers
-from contracts.intake.views.hotline import REMARKS, TicketCase
+from contracts.intake.views.hotline import OWN_ANSWER, REMARKS, TicketCase
 from contracts.intake.views.ticket_replies import ReplyWarning, ReplyWarningKind
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.registry.views.district import DistrictView
 from contracts.states import CaseState
-from gateway.tickets.results import REFUSALS
+from gateway.tickets.workbook import REFUSALS
 
 _CITY_HOTLINE = "12345"
 # Stands for the words of a ticket that may not be quoted, and does not tell why.
 _SEE_TICKET = "详见工单。"
-# The screen begins the hotline's own answer so, and the city its tickets. The frame has headings for both.
-OWN_ANSWER = "热线答复："
 # The screen begins the reason for a withdrawal so. It is a note for colleagues.
 _WITHDRAWAL = "撤回："
 _CALLER_LABEL = "(?:联系)?(?:电话|手机号?|方式)|姓名|身份证号?"

@@ -15,7 +15,6 @@ from contracts.intake.views.hotline import (
     ReturnReceipt,
     SheetKind,
     TicketReceipt,
-    TicketWording,
 )
 from contracts.intake.views.ticket_replies import MAX_REPLIES_AT_ONCE, MAX_REPLY_LENGTH, ReplyReceipts
 from contracts.intake.views.ticket_returns import ReturnNotice
@@ -118,7 +117,9 @@ class AddTicketChanges(IntakeCommand[TicketReceipt]):
 
     method: ClassVar[str] = "add_ticket_changes"
     command_id: UUID
-    wording: TicketWording
+    ticket: str
+    text: str
+    address: str
 
 
 class ChangeTicketDeadline(IntakeCommand[TicketReceipt]):

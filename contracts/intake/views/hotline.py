@@ -17,8 +17,12 @@ from contracts.vocabulary import Name
 
 # What stands between a ticket's words and its remarks.
 REMARKS = "\n【备注】"
+# The screen begins the hotline's own answer so, and the city its tickets.
+OWN_ANSWER = "热线答复："
 # The states of a case whose result goes to the city.
 WITH_RESULT = frozenset({CaseState.ANSWERED, CaseState.CHECKED, CaseState.CLOSED, CaseState.ARCHIVED})
+# In any other state, a reply tells only of the progress.
+WITH_OUTCOME = WITH_RESULT | {CaseState.REFUSED, CaseState.CANCELLED}
 
 
 class SheetKind(StrEnum):
@@ -93,14 +97,6 @@ class TicketReceipt(msgspec.Struct, frozen=True, kw_only=True):
     case_id: UUID
     new: bool
     danger: bool = False
-
-
-class TicketWording(msgspec.Struct, frozen=True, kw_only=True):
-    """The text and the address that a known ticket has in the city's latest file."""
-
-    ticket: str
-    text: str
-    address: str
 
 
 class ReturnReceipt(msgspec.Struct, frozen=True, kw_only=True):

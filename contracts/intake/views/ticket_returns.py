@@ -1,5 +1,6 @@
 """Tickets that the city sends back (退回重办), and how a return is told from a repeat. Pure."""
 
+import re
 from datetime import datetime
 from enum import StrEnum
 from uuid import UUID
@@ -8,6 +9,10 @@ import msgspec
 
 # How the marks of a return's count and time begin.
 COUNT_MARK, TIME_MARK = "count:", "at:"
+AGAIN = "重办|重新办理|[二再]次办理|二次交办|重派"
+RETURN_LABEL = re.compile(
+    rf"[【\[(（](退回|发回)?({AGAIN})\d*[】\])）][:：]?|^(退回|发回)?({AGAIN})(原因)?([:：]|$)"
+)
 
 
 class ReturnOutcome(StrEnum):

@@ -29,8 +29,8 @@ from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 from gateway.schemas.fields import Day, Nothing, QueryFlag, Strict, Text
 from gateway.schemas.tables import SheetForm, pop_choice, pop_pairs
-from gateway.tickets import exporting, importing, records, replies, sheet
-from gateway.tickets.report import SheetReport
+from gateway.tickets import exporting, importing, json_body, reply_drafts, sheet
+from gateway.tickets.import_report import SheetReport
 
 routes = Routes("tickets", "The tickets of the city's 12345 platform, and a previous system's cases.")
 
@@ -38,7 +38,7 @@ _HOTLINE = only(Role.HOTLINE)
 _READS_HISTORY = only(*map(Role, DISTRICT.roles or ()), Role.HOTLINE, Role.CLERK, Role.COMMITTEE)
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _PROBLEMS = ("unsupported_media_type", "key_reused")
-_RECORDS = body_of(records.TicketRecords)
+_RECORDS = body_of(json_body.TicketRecords)
 _REMOVAL_TIMEOUT_S = 25.0
 
 
@@ -135,7 +135,7 @@ def import_city_tickets(form: dict[str, Any]) -> Response:
     if request.is_json:
         body = read_json(request, _RECORDS())
         return answer(
-            importing.import_tickets(records.read(body), {}, key=key, dry_run=body.get("dry_run", False))
+            importing.import_tickets(json_body.read(body), {}, key=key, dry_run=body.get("dry_run", False))
         )
     found = _read_sheet(form, SheetKind.TICKETS)
     return answer(importing.import_tickets(found, grids, key=key, dry_run=form["dry_run"]))
@@ -154,9 +154,7 @@ def city_ticket_results(form: dict[str, Any]) -> Response:
     """Return the spreadsheet of tickets in the part `file` as .xlsx, with each result in its row."""
     found = _read_sheet(form, SheetKind.TICKETS)
     found.match.require_settled()
-    return _answer_with_workbook(
-        exporting.export_sheet(*importing.find_returned_tickets(found)), "12345-results"
-    )
+    return _answer_with_workbook(exporting.export_sheet(found), "12345-results")
 
 
 @routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(_XLSX,))
@@ -169,8 +167,8 @@ def city_ticket_results_of_day(query: dict[str, Any]) -> Response:
 @routes.view("GET", "/city-tickets/replies", _HOTLINE, public_api=True, query=CaseOfReply, answer=ReplyDrafts)
 def city_ticket_replies(query: dict[str, Any]) -> Response:
     """Return the reply to one case's ticket, or else up to 100 replies that await confirmation."""
-    drafts = replies.list_drafts(query["case_id"], to_local_day(system_time()))
-    return answer(replies.add_names(drafts, fetch_display_names(replies.list_confirmers(drafts))))
+    drafts = reply_drafts.list_drafts(query["case_id"], to_local_day(system_time()))
+    return answer(reply_drafts.add_names(drafts, fetch_display_names(reply_drafts.list_confirmers(drafts))))
 
 
 @routes.view(
@@ -190,7 +188,7 @@ def confirm_city_ticket_replies(body: dict[str, Any]) -> Response:
     """
     dry_run = body.pop("dry_run")
     command = ConfirmReplies(command_id=command_id(principal().subject), **body)
-    return answer(replies.confirm(command, dry_run=dry_run))
+    return answer(reply_drafts.confirm(command, dry_run=dry_run))
 
 
 def _answer_with_workbook(content: bytes, name: str) -> Response:

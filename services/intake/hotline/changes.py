@@ -15,12 +15,10 @@ from chassis.folding import fold_text
 from chassis.masking import MASK
 from chassis.principal import Principal
 from chassis.processing.commands import command
-from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.intake.commands.hotline import AddTicketChanges
-from contracts.intake.hotline_queries import FindChangedTickets
 from contracts.intake.views.erasure import BLACK
-from contracts.intake.views.hotline import REMARKS, TicketReceipt, TicketWording, normalise_ticket_number
+from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
 from services.intake.case import reads
@@ -39,35 +37,30 @@ _LONGEST_SENTENCE = MAX_TEXT_LENGTH - len(_BEFORE_WORDS) - 1
 
 def add_changes(command: AddTicketChanges, uow: UnitOfWork) -> TicketReceipt:
     """Add what is new in a ticket's row to its case. Raises: Forbidden, NotFound."""
-    wording = command.wording
-    ticket = load_ticket(wording.ticket, uow)
+    ticket = load_ticket(command.ticket, uow)
     case = load_for_command(uow, ticket.case_id)
     if case.state in STILL_OPEN or case.state is State.MERGED:
-        additions = _list_additions(ticket, case, wording)
+        additions = _list_additions(ticket, case, command)
         for text in additions:
             add_city_words(case.case_id, text, command.command_id, uow)
-        if _BEFORE_ADDRESS + wording.address in additions:
-            marks = (*ticket.address_marks, mark_address(wording.address))
+        if _BEFORE_ADDRESS + command.address in additions:
+            marks = (*ticket.address_marks, mark_address(command.address))
             uow.store(Tickets).put(ticket.key, replace(ticket, address_marks=marks))
     return TicketReceipt(case_id=case.case_id, new=False)
 
 
-def find_changed(database: Database, principal: Principal, query: FindChangedTickets) -> tuple[str, ...]:
-    """Return the numbers of the tickets whose wording has something new. Raises: Forbidden."""
+def find_changed(database: Database, principal: Principal, wordings: list[AddTicketChanges]) -> set[str]:
+    """Return the keys of the tickets whose wording has something new. Raises: Forbidden."""
     if not principal.has(Role.HOTLINE):
         raise Forbidden
-    by_key = {normalise_ticket_number(each.ticket): each for each in query.wordings}
+    by_key = {normalise_ticket_number(each.ticket): each for each in wordings}
     with database.reading() as connection:
         found = Tickets.fetch(connection, Tickets.select().where(equals_any(tickets.c.key, by_key)))
         cases = reads.find_cases(connection, [each.case_id for each in found])
-    return tuple(
-        by_key[each.key].ticket
-        for each in found
-        if _list_additions(each, cases[each.case_id], by_key[each.key])
-    )
+    return {each.key for each in found if _list_additions(each, cases[each.case_id], by_key[each.key])}
 
 
-def _list_additions(ticket: Ticket, case: Case, wording: TicketWording) -> list[str]:
+def _list_additions(ticket: Ticket, case: Case, wording: AddTicketChanges) -> list[str]:
     """Return the texts that tell a case what is new in a wording."""
     said = [case.text, *(each.text for each in case.additions)]
     sentences = _split_sentences(wording.text)
@@ -114,4 +107,3 @@ def _masks(masked: str, plain: str) -> bool:
 
 
 COMMANDS = (command(AddTicketChanges, add_changes),)
-QUERIES = (answer(FindChangedTickets, find_changed),)

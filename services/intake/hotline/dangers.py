@@ -22,7 +22,7 @@ from contracts.envelope import uuid7
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.hotline import ImportTicket, RaiseTicketDanger
 from contracts.intake.guessed_place import GUESSED
-from contracts.intake.hotline_queries import FindRaisedDangers, RecogniseDangers
+from contracts.intake.hotline_queries import RecogniseDangers
 from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
@@ -192,11 +192,11 @@ def recognise_dangers(database: Database, principal: Principal, query: Recognise
     return tuple(at for at, text in enumerate(query.texts) if recogniser.recognise(text[:MAX_TEXT_LENGTH]))
 
 
-def find_raised(database: Database, principal: Principal, query: FindRaisedDangers) -> tuple[str, ...]:
+def find_raised(database: Database, principal: Principal, digests: list[str]) -> set[str]:
     """Return the digests of the passages that were already reported as dangers. Raises: Forbidden."""
     _check_hotline(principal)
     with database.reading() as connection:
-        return tuple(RaisedDangers.find(connection, list(query.digests)))
+        return set(RaisedDangers.find(connection, digests))
 
 
 def _check_hotline(principal: Principal) -> None:
@@ -205,4 +205,4 @@ def _check_hotline(principal: Principal) -> None:
 
 
 COMMANDS = (command(RaiseTicketDanger, raise_danger),)
-QUERIES = (answer(RecogniseDangers, recognise_dangers), answer(FindRaisedDangers, find_raised))
+QUERIES = (answer(RecogniseDangers, recognise_dangers),)

@@ -32,6 +32,7 @@ from services.intake.hotline import (
     tickets,
     todos,
 )
+from services.intake.hotline.importing import queries as import_queries
 
 # The reply to a merged ticket quotes the result of its main case.
 _OF_CASE = sa.or_(sa.column("case_id") == CASE_ID, sa.column("handled_as") == CASE_ID)
@@ -50,7 +51,7 @@ HOTLINE = Feature(
     queries=(
         *questions.QUERIES,
         *tickets.QUERIES,
-        *changes.QUERIES,
+        *import_queries.QUERIES,
         *open_tickets.QUERIES,
         *ticket_results.QUERIES,
         *reply_feed.QUERIES,

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from contracts.categories import Traits
 from contracts.registry.views.reference import CategoryView, DepartmentView, EarlierName, PlaceView
 from gateway.place_names import PlaceNames
-from gateway.tickets import results
+from gateway.tickets import workbook
 from gateway.tickets.labels import CodeFinder, build_labels
 from tests.component.gateway.test_ticket_sheets import a_case
 
@@ -66,8 +66,8 @@ def test_a_number_is_taken_whole_and_never_padded():
 
 def test_a_reply_has_the_districts_numbers_and_all_levels_of_the_category():
     ticket = a_case(lead="ZJJ", category="0101", grid="c01-g01")
-    cells = results.format_result(ticket, build_labels(CATEGORIES, DEPARTMENTS, PLACES), result="")
-    assert dict(zip(results.HEADINGS, cells, strict=False)).items() >= {
+    cells = workbook.format_result(ticket, build_labels(CATEGORIES, DEPARTMENTS, PLACES), result="")
+    assert dict(zip(workbook.HEADINGS, cells, strict=False)).items() >= {
         ("区类别编码", "0101"),
         ("区类别", "市容/照明/路灯"),
         ("区承办部门编号", "0155"),
@@ -82,5 +82,5 @@ def test_a_reply_names_the_category_in_the_meaning_that_the_case_got(meaning, na
     ]
     redefined = replace(CATEGORIES[2], traits=Traits(meaning=3), earlier_names=tuple(earlier))
     labels = build_labels([*CATEGORIES[:2], redefined], DEPARTMENTS, PLACES)
-    cells = results.format_result(a_case(category="0101", meaning=meaning), labels, result="")
-    assert cells[results.HEADINGS.index("区类别")] == name
+    cells = workbook.format_result(a_case(category="0101", meaning=meaning), labels, result="")
+    assert cells[workbook.HEADINGS.index("区类别")] == name

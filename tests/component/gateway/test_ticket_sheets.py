@@ -7,23 +7,29 @@ from datetime import date, datetime
 from types import SimpleNamespace
 from uuid import uuid4
 
+import msgspec
 import pytest
 from openpyxl import load_workbook
 
+from chassis.context import Context
 from chassis.local_time import SHANGHAI
 from chassis.tables.errors import InvalidFile
 from contracts.dispatch.queries import ListLatestResults
 from contracts.intake.commands.hotline import ChangeTicketDeadline, RememberColumns
-from contracts.intake.hotline_queries import FindTicketResults, FindTickets
-from contracts.intake.views.hotline import SheetKind, TicketWithdrawal
+from contracts.intake.hotline_queries import FindTicketResults
+from contracts.intake.ticket_imports import SheetCause, SheetFault
+from contracts.intake.views.hotline import SheetKind, TicketCase, TicketWithdrawal
 from contracts.intake.views.ticket_replies import ReplyRecord
+from contracts.intake.views.ticket_returns import ReturnOutcome, ReturnStanding
+from contracts.naming import MAX_MESSAGE_BYTES
 from contracts.tables import TableChoice
 from contracts.vocabulary import RefusalReason
 from gateway import emergencies
 from gateway.gazetteer import Gazetteer
-from gateway.tickets import exporting, importing, results, rows, sheet
+from gateway.tickets import exporting, importing, planning, sheet, workbook
 from gateway.tickets.labels import Labels
-from gateway.tickets.rows import SheetCause, SheetFault, TicketRow
+from gateway.tickets.parsing import TicketRow
+from services.intake.hotline.importing import queries
 from tools.bench.generated.tickets import make_tickets, make_workbook
 
 Rows = Sequence[Sequence[object]]
@@ -33,8 +39,23 @@ TITLED = [["12345热线转办工单"], [], ["导出日期：2026-03-02"], *ROWS,
 
 
 @pytest.fixture(autouse=True)
-def without_dangers_and_places(monkeypatch: pytest.MonkeyPatch) -> None:
+def known(monkeypatch):
+    """The tickets that intake has. Its rules are the real ones, and it finds no danger and no place."""
+    found, routes = (
+        SimpleNamespace(items=[], withdrawals={}),
+        {each.message: each for each in queries.QUERIES},
+    )
+
+    def ask(query):
+        answer = routes[type(query)].handler(None, Context.for_system(), query)
+        assert max(len(msgspec.json.encode(each)) for each in (query, answer)) < MAX_MESSAGE_BYTES
+        return answer
+
+    monkeypatch.setattr(planning, "send_query", ask)
     monkeypatch.setattr(emergencies, "send_query", lambda _query: ())
+    for name in ("find_tickets", "find_ticket_results", "find_raised", "find_changed"):
+        monkeypatch.setattr(queries, name, lambda *_, name=name: found if "ticket" in name else set())
+    return found.items
 
 
 def text_file(given: Rows, encoding: str = "utf-8", delimiter: str = ",") -> bytes:
@@ -52,7 +73,8 @@ def read(content: bytes, remembered: dict[str, str] | None = None, **chosen: str
 
 
 def parsed(content: bytes) -> tuple[list[TicketRow], list[SheetFault]]:
-    return rows.parse(read(content).lines, rows.read_ticket)
+    found = planning.fetch_plan(read(content), with_dangers=False)
+    return [found.tickets[row] for row in found.plan.accepted], list(found.plan.faults)
 
 
 def one(**cells: object) -> TicketRow | SheetCause:
@@ -204,14 +226,8 @@ def test_unknown_headings_are_offered_and_what_was_chosen_serves_the_next_file()
     assert read(make_workbook(ROWS), chosen.columns).columns["phone"] == "联系电话"
 
 
-def test_a_column_that_the_last_file_lacked_is_read_and_one_that_was_declined_is_not(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
+def test_a_column_that_the_last_file_lacked_is_read_and_one_that_was_declined_is_not(monkeypatch):
     sent: list[RememberColumns] = []
-    known = SimpleNamespace(items=[])
-    monkeypatch.setattr(
-        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
-    )
     monkeypatch.setattr(importing, "send_command", sent.append)
     wide = [
         ["工单编号", "诉求内容", "来电人", "联系电话", "是否保密"],
@@ -246,13 +262,13 @@ def test_a_grid_is_taken_only_where_the_names_agree(texts: tuple[str, ...], grid
 
 
 def test_results_stand_in_the_rows_of_their_tickets_as_text_and_replace_earlier_ones() -> None:
-    first = results.write_into_sheet(read(make_workbook(TITLED)), {6: ("N1", "处置中", "城管局", *[""] * 9)})
-    again = results.write_into_sheet(
+    first = workbook.write_into_sheet(read(make_workbook(TITLED)), {6: ("N1", "处置中", "城管局", *[""] * 9)})
+    again = workbook.write_into_sheet(
         read(first), {6: ("N1", "已结案", "城管局", "=1+1", "", "5", "0101", *[""] * 5)}
     )
     page = load_workbook(io.BytesIO(again)).worksheets[0]
     assert (page["A1"].value, page["B6"].value, page["A65"].value) == (TITLED[0][0], ROWS[2][1], "合计")
-    assert [each.value for each in page[4]] == [*ROWS[0], *results.HEADINGS]
+    assert [each.value for each in page[4]] == [*ROWS[0], *workbook.HEADINGS]
     assert [each.value for each in page[6][8:15]] == ["N1", "已结案", "城管局", "=1+1", None, "5", "0101"]
     assert page["L6"].data_type == "s"
 
@@ -272,12 +288,10 @@ def test_the_remarks_count_as_part_of_the_text(remarks, text, confidential):
 
 
 def a_case(**changes):
-    empty = dict.fromkeys(
-        ("lead", "refusal", "closed_at", "score", "due_at", "text_digest", "urgency", "category", "grid")
-    )
-    empty["returns"] = None
-    usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "withheld": False}
-    return SimpleNamespace(**empty | usual | {"case_id": None, "handled_as": None, "meaning": 1} | changes)
+    empty = dict.fromkeys(("lead", "refusal", "closed_at", "score", "due_at", "handled_as"))
+    usual = {"ticket": "A1", "number": "N1", "state": "reported", "excerpt": "路灯不亮", "case_id": uuid4()}
+    usual["returns"] = ReturnStanding(outcome=ReturnOutcome.ADDED, has_ended=False)
+    return TicketCase(**empty | usual | changes)
 
 
 def answer_exports(monkeypatch, found, withdrawals=None, texts=None):
@@ -308,9 +322,8 @@ def answer_exports(monkeypatch, found, withdrawals=None, texts=None):
         (a_case(excerpt="转办稿", withheld=True), "楼顶违建", True),
     ],
 )
-def test_another_complaint_under_a_known_number_is_not_taken_for_imported(monkeypatch, case, text, is_same):
-    answers = {FindTickets: SimpleNamespace(items=[case])}
-    monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
+def test_another_complaint_under_a_known_number_is_not_imported(monkeypatch, known, case, text, is_same):
+    known.append(case)
     answer_exports(monkeypatch, [case])
     given = read(text_file([["工单编号", "诉求内容", "办理期限"], ["A1", text, "2026-03-09"]]))
     report = importing.import_tickets(given, {}, key=uuid4(), dry_run=True)
@@ -320,18 +333,25 @@ def test_another_complaint_under_a_known_number_is_not_taken_for_imported(monkey
 
 
 @pytest.mark.parametrize(("others", "renumbered"), [(["A0"], {"A1": "A0"}), (["A0", "A2"], {})])
-def test_a_ticket_is_renumbered_only_if_one_new_row_has_its_words(monkeypatch, others, renumbered):
-    answers = {FindTickets: SimpleNamespace(items=[a_case(case_id=uuid4())])}
-    monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
+def test_a_ticket_is_renumbered_only_if_one_new_row_has_its_words(known, others, renumbered):
+    known.append(a_case())
     given = [["工单编号", "诉求内容"], ["A1", "占道摆摊"], *([each, "路灯不亮"] for each in others)]
     report = importing.import_tickets(read(text_file(given)), {}, key=uuid4(), dry_run=True)
     assert report.renumbered == renumbered
 
 
-def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_another(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    answer_exports(monkeypatch, [a_case()])
+@pytest.mark.slow
+def test_a_file_that_exceeds_a_message_is_still_planned_as_a_whole(known):
+    known += (a_case(ticket=f"A{at}", excerpt="𠮷" if at else "旧事") for at in range(220))
+    given = [*([f"A{at}", "𠮷" * 5_000, "𠮷" * 5_000] for at in range(220)), ["B", "旧事", ""]]
+    content = text_file([["工单编号", "诉求内容", "退回原因"], *given])
+    report = importing.import_tickets(read(content), {}, key=uuid4(), dry_run=True)
+    assert (report.renumbered, len(report.returned)) == ({"A0": "B"}, 219)
+
+
+def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_another(monkeypatch, known):
+    known.append(a_case())
+    answer_exports(monkeypatch, known)
     given = [["工单编号", "诉求内容"], ["A1", "无"], ["A1", "路灯不亮"], ["A1", "漏水"], ["A2", "噪声"]]
     page = load_workbook(io.BytesIO(exporting.export_sheet(read(text_file(given))))).worksheets[0]
     assert [row[2:4] for row in page.iter_rows(min_row=2, values_only=True)] == [
@@ -365,20 +385,15 @@ def test_the_results_of_a_day_take_one_query_of_each_service(monkeypatch):
 
 
 def test_every_reason_for_a_refusal_has_words_for_the_city() -> None:
-    assert set(results.REFUSALS) == set(RefusalReason)
+    assert set(workbook.REFUSALS) == set(RefusalReason)
 
 
 @pytest.mark.parametrize("dry_run", [True, False])
-def test_a_second_import_takes_over_and_counts_only_changed_deadlines(
-    monkeypatch: pytest.MonkeyPatch, *, dry_run: bool
-) -> None:
+def test_a_second_import_takes_over_and_counts_only_changed_deadlines(monkeypatch, known, dry_run):
     due_at = datetime(2026, 3, 7, 17, tzinfo=SHANGHAI)
     cells = {"A1": "2026-03-07 17:00", "A2": "2026-03-09 17:00", "A3": ""}
-    known = SimpleNamespace(items=[a_case(ticket=each, due_at=due_at) for each in cells])
+    known += (a_case(ticket=each, due_at=due_at) for each in cells)
     sent: list[object] = []
-    monkeypatch.setattr(
-        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
-    )
     monkeypatch.setattr(importing, "send_command", sent.append)
     file = text_file([["工单编号", "办理期限", "诉求内容"], *([*each, "路灯不亮"] for each in cells.items())])
     report = importing.import_tickets(read(file), {}, key=uuid4(), dry_run=dry_run)
@@ -387,22 +402,18 @@ def test_a_second_import_takes_over_and_counts_only_changed_deadlines(
     assert changes == ([] if dry_run else [("A2", due_at.replace(day=9))])
 
 
-def check_phones(monkeypatch, phones):
-    known = SimpleNamespace(items=[])
-    monkeypatch.setattr(
-        importing, "send_query", lambda query: known if isinstance(query, FindTickets) else ()
-    )
+def check_phones(phones):
     given = [[f"A{at}", "路灯不亮", phone] for at, phone in enumerate(phones)]
     content = text_file([["工单编号", "诉求内容", "联系电话"], *given])
     return importing.import_tickets(read(content), {}, key=uuid4(), dry_run=True).faults
 
 
-def test_a_check_names_the_phones_that_an_import_would_drop(monkeypatch):
+def test_a_check_names_the_phones_that_an_import_would_drop():
     phones = ["139****0001", "1390000", "13900000001/13900000002", "139 0000 0001", "(0353)2021234", ""]
-    faults = check_phones(monkeypatch, phones)
+    faults = check_phones(phones)
     assert [each.row for each in faults if each.cause is SheetCause.PHONE] == [2, 3, 4]
 
 
-def test_masked_phones_do_not_crowd_out_rows_that_need_a_grid(monkeypatch):
-    faults = check_phones(monkeypatch, ["139****0001"] * 1_200)
+def test_masked_phones_do_not_crowd_out_rows_that_need_a_grid():
+    faults = check_phones(["139****0001"] * 1_200)
     assert sum(each.cause is SheetCause.PLACE for each in faults) == 1_200

@@ -3,7 +3,6 @@
 import io
 import zipfile
 from datetime import date
-from types import SimpleNamespace
 from uuid import uuid4
 from xml.etree import ElementTree as ET
 
@@ -15,16 +14,14 @@ from chassis.tables.errors import InvalidFile
 from chassis.tables.workbook import read_sheets
 from chassis.working_calendar import Year
 from contracts.details import format_detail
-from contracts.intake.hotline_queries import FindTickets
 from contracts.intake.views.hotline import SheetKind
 from contracts.registry.queries.reference import GetCalendarYear
 from contracts.tables import TableChoice
-from gateway import emergencies
 from gateway.site import news
-from gateway.tickets import dangers, importing, plan, results, sheet
+from gateway.tickets import dangers, importing, placing, planning, sheet, workbook
 from services.registry.places.calendar.queries import build_year_view
 from services.registry.residents.imports.sample import build_workbook
-from tests.component.gateway.test_ticket_sheets import one, read
+from tests.component.gateway.test_ticket_sheets import known, one, read  # noqa: F401 - a fixture
 from tests.component.registry.test_tables import a_workbook, fault, saved, table, texts
 from tests.support.ledger import untidy_ledger
 
@@ -40,11 +37,9 @@ SHEET = """<Worksheet><Table><Row><Cell MergeAcross="1"><Data>日期</Data></Cel
 
 @pytest.fixture(autouse=True)
 def services(monkeypatch):
-    answers = {FindTickets: SimpleNamespace(items=[])}
-    monkeypatch.setattr(importing, "send_query", lambda query: answers.get(type(query), ()))
-    monkeypatch.setattr(emergencies, "send_query", lambda _query: ())
+    monkeypatch.setattr(importing, "send_query", lambda _query: ())
     monkeypatch.setattr(dangers, "find_dangers", lambda found: {each for each in found if "着火" in each})
-    monkeypatch.setattr(plan.Placing, "find_grid", lambda *_: "g1")
+    monkeypatch.setattr(placing.Placing, "find_grid", lambda *_: "g1")
 
 
 def checked(content):
@@ -175,8 +170,8 @@ def test_working_days_are_counted_from_the_report_by_the_calendar(monkeypatch, l
         holidays = (date(2026, 5, 1),) if query.year == 2026 else ()
         return build_year_view(Year(year=query.year, holidays=holidays), hours="09:00-17:00")
 
-    others = importing.send_query
-    monkeypatch.setattr(importing, "send_query", ask)
+    others = planning.send_query
+    monkeypatch.setattr(planning, "send_query", ask)
     report = checked(f"工单编号,诉求内容,来电时间,办理期限\nA1,灯不亮,2026-04-28,{limit}".encode())
     assert (str(report.samples[0].at), report.warnings) == ("2026-05-06 17:00:00+08:00", ())
 
@@ -237,7 +232,7 @@ def test_numbers_of_accounts_and_equipment_stay_in_a_ticket(text, kept):
 
 def test_characters_that_xml_forbids_break_no_workbook_and_no_feed():
     text, feed = "甲\x0b\ufffe\uffff\ud800乙", ET.Element("feed")
-    for content, at in ((results.write_list({text: ()}), "A2"), (build_workbook("表", [[text]]), "A1")):
+    for content, at in ((workbook.write_list({text: ()}), "A2"), (build_workbook("表", [[text]]), "A1")):
         assert load_workbook(io.BytesIO(content)).worksheets[0][at].value == "甲乙"
     news._add_text_elements(feed, title=text)
     assert feed.findtext("title") == "甲乙"

@@ -4,13 +4,10 @@ Phone and identity numbers and the caller's name are taken out of every text her
 """
 
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
-from enum import StrEnum
 from typing import NamedTuple
-
-import msgspec
 
 from chassis.local_time import SHANGHAI
 from chassis.masking import MASK, mask_numbers
@@ -21,6 +18,7 @@ from chassis.tables.reader import Line
 from chassis.tables.values import normalise_name, parse_day
 from chassis.working_calendar import Calendar
 from chassis.working_time import Limit, Unit, compute_due
+from contracts.intake.ticket_imports import SheetCause, SheetFault
 from contracts.intake.views.hotline import REMARKS, HistoricalCase, normalise_ticket_number
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
@@ -47,42 +45,9 @@ _UNREACHABLE = re.compile("停机|空号|停用|注销|错|有误")
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f]|_x000D_")
 
 
-class SheetCause(StrEnum):
-    """Why a row is not imported.
-
-    With `phone`, `no_heading` or an unclear time, the row is still imported, but without that cell.
-    With `struck`, it is imported as it is.
-    """
-
-    NO_NUMBER = "no_number"
-    NUMBER = "number"
-    REPEATED = "repeated"
-    OTHER_TEXT = "other_text"
-    NO_TEXT = "no_text"
-    TOO_LONG = "too_long"
-    COLUMNS_DIFFER = "columns_differ"
-    DUE = "due"
-    REPORTED = "reported"
-    CLOSED = "closed"
-    PLACE = "place"
-    PHONE = "phone"
-    REFUSED = "refused"
-    SURPLUS = "surplus"
-    NO_HEADING = "no_heading"
-    STRUCK = "struck"
-
-
 # Each is named like its column.
 _TIMES = (SheetCause.REPORTED, SheetCause.DUE, SheetCause.CLOSED)
-
-
-class SheetFault(msgspec.Struct, frozen=True, kw_only=True):
-    """What is wrong with a row; `value` is what the cell holds, if that helps to put it right."""
-
-    row: int
-    cause: SheetCause
-    value: str = ""
-    address: str = ""  # of a row whose grid is not known
+_Finder = Callable[[Sequence[str]], str | None]
 
 
 class TicketRow(NamedTuple):
@@ -107,31 +72,37 @@ class _FaultyRowError(Exception):
         self.cause, self.value = cause, value[:_MAX_NUMBER_LENGTH]
 
 
-def parse[T](lines: Iterable[Line], one: Callable[[Line], T]) -> tuple[list[T], list[SheetFault]]:
-    """Parse each line with the function `one`; return the results, and the faults of the other lines.
-
-    A line that repeats an earlier line's number is a fault.
-    """
-    found, faults, seen = [], [], set[str]()
+def read_history(lines: Iterable[Line], find: _Finder) -> tuple[list[HistoricalCase], list[SheetFault]]:
+    """Return the historical cases, and the faults of the other lines, such as a repeated number."""
+    found, faults = dict[str, HistoricalCase](), []
     for line in lines:
         try:
-            key = normalise_ticket_number(_read_new_number(line, seen))
-            found.append(one(line))
-            seen.add(key)
+            key = _read_key(line, found)
+            found[key] = _read_historical_case(line, find)
         except _FaultyRowError as fault:
             faults.append(SheetFault(row=line.number, cause=fault.cause, value=fault.value))
-    return found, faults
+    return list(found.values()), faults
 
 
-def read_ticket(line: Line) -> TicketRow:
-    """Return the ticket in a line that has no faulty cell."""
-    ticket, faults = read_leniently(line)
-    if faults:
-        raise _FaultyRowError(faults[0].cause, faults[0].value)
-    return ticket
+def _read_key(line: Line, seen: Container[str]) -> str:
+    number = _read_number(line)
+    if (key := normalise_ticket_number(number)) in seen:
+        raise _FaultyRowError(SheetCause.REPEATED, number)
+    if line.differing:
+        raise _FaultyRowError(SheetCause.COLUMNS_DIFFER)
+    return key
 
 
-def read_leniently[T](line: Line) -> tuple[TicketRow, list[SheetFault]]:
+def choose_fault(line: Line, faults: Sequence[SheetFault]) -> SheetFault | None:
+    """Return the fault that keeps a ticket out: that of its number or columns, or the first of `faults`."""
+    try:
+        _read_key(line, ())
+    except _FaultyRowError as fault:
+        return SheetFault(row=line.number, cause=fault.cause, value=fault.value)
+    return faults[0] if faults else None
+
+
+def read_ticket[T](line: Line) -> tuple[TicketRow, list[SheetFault]]:
     """Return a ticket with the cells that can be read, and the faults of the others.
 
     A deadline without an hour ends with its day.
@@ -175,22 +146,20 @@ def resolve_deadline(line: Line, calendar_from: Callable[[int], Calendar]) -> Li
     return line._replace(cells={**line.cells, "due": Cell(end.isoformat())})
 
 
-def list_warnings(line: Line) -> list[SheetFault]:
-    """Return a warning for each optional cell of a line that cannot be read, and for struck cells."""
-    unread = {each: text for each in _TIMES if (text := line.text(each)) and read_moment(line, each) is None}
-    if line.surplus and not line.shifted:
-        words = " ".join(line.row[at].text for at in line.surplus)
-        unread[SheetCause.NO_HEADING] = remove_caller(words, line)
-    if line.struck:
-        unread[SheetCause.STRUCK] = ""
-    return [
-        SheetFault(row=line.number, cause=cause, value=text[:_MAX_NUMBER_LENGTH])
-        for cause, text in unread.items()
-    ]
+def list_warnings(lines: Iterable[Line]) -> Iterator[SheetFault]:
+    """Yield a warning for each optional cell that cannot be read, and for struck cells."""
+    for line in lines:
+        unread = {each: text for each in _TIMES if (text := line.text(each)) and not read_moment(line, each)}
+        if line.surplus and not line.shifted:
+            words = " ".join(line.row[at].text for at in line.surplus)
+            unread[SheetCause.NO_HEADING] = remove_caller(words, line)
+        if line.struck:
+            unread[SheetCause.STRUCK] = ""
+        for cause, text in unread.items():
+            yield SheetFault(row=line.number, cause=cause, value=text[:_MAX_NUMBER_LENGTH])
 
 
-def read_historical_case(line: Line, community_of: Callable[[Sequence[str]], str | None]) -> HistoricalCase:
-    """Return the historical case in a line."""
+def _read_historical_case(line: Line, community_of: _Finder) -> HistoricalCase:
     if line.shifted:
         raise _FaultyRowError(SheetCause.SURPLUS)
     address = _read_short_text(line, "address", MAX_PLACE_LENGTH)
@@ -207,23 +176,6 @@ def read_historical_case(line: Line, community_of: Callable[[Sequence[str]], str
         closed_on=_read_day(line, "closed"),
         confidential="confidential" in line.cells or "检举" in category or "纪检" in category,
     )
-
-
-def find_number(line: Line) -> str | None:
-    """Return a line's number, or None if it has none that can be read."""
-    try:
-        return _read_number(line)
-    except _FaultyRowError:
-        return None
-
-
-def _read_new_number(line: Line, seen: set[str]) -> str:
-    number = _read_number(line)
-    if normalise_ticket_number(number) in seen:
-        raise _FaultyRowError(SheetCause.REPEATED, number)
-    if line.differing:
-        raise _FaultyRowError(SheetCause.COLUMNS_DIFFER)
-    return number
 
 
 def _read_number(line: Line) -> str:

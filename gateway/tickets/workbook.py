@@ -11,17 +11,14 @@ from openpyxl.utils import get_column_letter
 from chassis.local_time import SHANGHAI
 from chassis.spreadsheet import clean_xml_text
 from chassis.tables.cells import Cell
-from contracts.intake.views.hotline import WITH_RESULT, TicketCase, TicketWithdrawal
+from contracts.intake.ticket_imports import SheetCause
+from contracts.intake.views.hotline import WITH_OUTCOME, TicketCase, TicketWithdrawal
 from contracts.intake.views.ticket_replies import ReplyRecord
-from contracts.states import CaseState
 from contracts.terms import TERMS
 from gateway.category_names import find_name_key
 from gateway.tickets.labels import Labels
-from gateway.tickets.rows import SheetCause
 from gateway.tickets.sheet import Sheet
 
-# In any other state, a reply tells only of the progress.
-WITH_OUTCOME = WITH_RESULT | {CaseState.REFUSED, CaseState.CANCELLED}
 # The file goes to the city, so it is in Chinese whatever the reader's language.
 RESULT = "办理结果"
 _OF_CASE = (

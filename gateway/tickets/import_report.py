@@ -5,9 +5,8 @@ from uuid import UUID
 
 import msgspec
 
-from contracts.intake.views.ticket_returns import ReturnOutcome
+from contracts.intake.ticket_imports import RescheduledTicket, ReturnedTicket, RewordedTicket, SheetFault
 from contracts.tables import TableMatch
-from gateway.tickets.rows import SheetFault
 
 
 class RowSample(msgspec.Struct, frozen=True, kw_only=True):
@@ -39,39 +38,6 @@ class WaitingDanger(msgspec.Struct, frozen=True, kw_only=True):
     ticket: str
     excerpt: str
     known: bool
-
-
-class RewordedTicket(msgspec.Struct, frozen=True, kw_only=True):
-    """A known ticket whose row has a new sentence in its `text` or a new `address`, and its case.
-
-    What is new `is_added` to the case, unless that has ended.
-    """
-
-    row: int
-    case_id: UUID
-    text: str
-    address: str = ""
-    is_added: bool = False
-
-
-class ReturnedTicket(msgspec.Struct, frozen=True, kw_only=True):
-    """A ticket that the city has sent back, and what that does. A new ticket has no case in a dry run."""
-
-    row: int
-    ticket: str
-    case_id: UUID | None
-    outcome: ReturnOutcome
-    reason: str
-    due_at: datetime | None
-
-
-class RescheduledTicket(msgspec.Struct, frozen=True, kw_only=True):
-    """A known ticket whose row has another deadline."""
-
-    row: int
-    ticket: str
-    was_due_at: datetime | None
-    due_at: datetime
 
 
 class UnplacedTicket(msgspec.Struct, frozen=True, kw_only=True):

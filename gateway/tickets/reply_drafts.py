@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from contracts.intake.commands.hotline import ConfirmReplies, ReplyEntry
 from contracts.intake.hotline_queries import FindTicketResults
-from contracts.intake.views.hotline import TicketCase
+from contracts.intake.views.hotline import WITH_OUTCOME, TicketCase
 from contracts.intake.views.ticket_replies import (
     ConfirmedReply,
     ReplyDraft,
@@ -21,7 +21,6 @@ from contracts.registry.queries.district import GetDistrict
 from gateway.app_services import send_command, send_query
 from gateway.tickets import reply_text
 from gateway.tickets.exporting import fetch_findings
-from gateway.tickets.results import WITH_OUTCOME
 
 
 def list_drafts(case_id: UUID | None, day: date) -> ReplyDrafts:

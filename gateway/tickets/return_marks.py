@@ -1,0 +1,113 @@
+"""Reads the marks by which the city sends a ticket back (退回重办), or quotes an earlier one. Pure.
+
+Cities mark a return by a status, by a reason, a time or a count of its own, by a suffix to the number, or
+by a label in the text. A later deadline alone is no return, since an extension looks the same.
+"""
+
+import re
+
+from msgspec.structs import replace
+
+from chassis.tables.cells import Cell, compact, to_half_width
+from chassis.tables.reader import Line
+from contracts.intake.ticket_imports import ReturnRow, RowWords
+from contracts.intake.views.hotline import hash_ticket_text
+from contracts.intake.views.ticket_returns import AGAIN, COUNT_MARK, RETURN_LABEL, TIME_MARK, ReturnNotice
+from contracts.limits import MAX_TEXT_LENGTH
+from gateway.tickets import parsing
+from gateway.tickets.sheet import Sheet
+
+_IS_AGAIN = re.compile(AGAIN)
+# These are also said of a ticket that the district has sent back.
+_IS_BACK = re.compile(r"退回|发回|驳回|审核[不未]通过|returned", re.IGNORECASE)
+_STATUS_HEADING = re.compile("状态|类型|标识|标记|是否")
+_YES = frozenset({"是", "yes", "y", "true", "1", "√"})
+_IS_DENIED = re.compile(f"[不未非无].?(退回|发回|{AGAIN})|(申请|同意)退回|退回(申请|市|中)")
+_SUFFIX = re.compile(
+    rf"(?P<base>.+?)(?:[-_(\[【]*(?P<word>(?:退回)?(?:{AGAIN})|退回|(?<=[-_])(?:CB|TH|R))[-_]?\d{{0,2}}[)\]】]?"
+    r"|[-_]\d{1,2}|\(\d{1,2}\))",
+    re.IGNORECASE,
+)
+_SENTENCE_END = re.compile(r"[。；;！!\n]")
+_NUMBER = re.compile(r"[A-Za-z0-9]+(?:[-_][A-Za-z0-9]+)*")
+# A shorter number in a text is more likely a flat, a date or a sum.
+_MIN_QUOTED, _MAX_QUOTES = 9, 10
+# Enough to tell the returns of one ticket apart, and too little to confirm a guess at erased words.
+_MARK_LENGTH = 5
+
+
+def use_return_deadline(line: Line) -> Line:
+    """Return a line whose deadline is that of its return, if it has a column for that."""
+    return (
+        line._replace(cells={**line.cells, "due": cell}) if (cell := line.cells.get("return_due")) else line
+    )
+
+
+def _read_status(line: Line, sheet: Sheet) -> str:
+    """Return what a row's status columns affirm. A yes stands for its heading, such as 是否重办."""
+    said = []
+    for position, heading, name in sheet.heading.columns if sheet.columns["status"] else ():
+        if position < len(line.row) and (name == "status" or (not name and _STATUS_HEADING.search(heading))):
+            text = to_half_width(compact(line.row[position].text))
+            said.append(compact(heading).replace("是否", "") if text.lower() in _YES else text)
+    return " ".join(each for each in said if not _IS_DENIED.search(each))
+
+
+def read(line: Line, sheet: Sheet) -> tuple[RowWords, ReturnRow]:
+    """Return what intake matches a line by, and what the line says of a return, if it is one."""
+    ticket, labelled = parsing.read_ticket(line)[0], _find_labelled_reason(line)
+    reason = parsing.remove_caller(line.text("return_reason") or labelled or "", line)[:MAX_TEXT_LENGTH]
+    count = re.sub(r"\D", "", to_half_width(line.text("return_count") or "").partition(".")[0]).lstrip("0")
+    facts = {
+        "reason:": reason if line.text("return_reason") else _get_lasting_part(reason),
+        TIME_MARK: str(parsing.read_moment(line, "returned") or ""),
+        COUNT_MARK: count,
+    }
+    status, suffix = _read_status(line, sheet), _SUFFIX.fullmatch(to_half_width(ticket.number))
+    is_explicit = bool(count or labelled is not None or _IS_AGAIN.search(status))
+    words = RowWords(
+        number=ticket.number,
+        text=ticket.text,
+        base=suffix["base"] if suffix else None,
+        names_return=bool(suffix and suffix["word"]),
+        is_marked=is_explicit or any(facts.values()) or bool(_IS_BACK.search(status)),
+    )
+    marks = tuple(_mark(name, value) for name, value in facts.items() if value)
+    notice = ReturnNotice(marks=marks, due_at=ticket.due_at, is_explicit=is_explicit)
+    return words, ReturnRow(number=ticket.number, reason=reason, notice=notice)
+
+
+def move_suffix(line: Line, words: RowWords, found: ReturnRow) -> tuple[Line, ReturnRow]:
+    """Return a line without the suffix of its number, and its return with that number as a mark."""
+    marks = (*found.notice.marks, _mark("number:", words.number.upper()))
+    notice = replace(found.notice, marks=marks, is_explicit=found.notice.is_explicit or words.names_return)
+    return line._replace(cells={**line.cells, "number": Cell(words.base or "")}), replace(
+        found, notice=notice
+    )
+
+
+def _mark(name: str, value: str) -> str:
+    return name + hash_ticket_text(value)[:_MARK_LENGTH]
+
+
+def _get_lasting_part(labelled: str) -> str:
+    """Return what identifies a reason in remarks, which grow: its first sentence, and any further labels."""
+    return "".join((_SENTENCE_END.split(labelled)[0], *_IS_AGAIN.findall(labelled)))
+
+
+def _find_labelled_reason(line: Line) -> str | None:
+    """Return what follows a label such as 【退回重办】, unless that is the whole text; None without one."""
+    for column in ("remarks", "text"):
+        text = line.text(column) or ""
+        if label := RETURN_LABEL.search(text):
+            return "" if column == "text" and not label.start() else text[label.end() :].strip()
+    return None
+
+
+def list_quoted(line: Line, number: str) -> list[str]:
+    """Return what may be other tickets' numbers. The cells are read before their numbers are masked."""
+    suffix = _SUFFIX.fullmatch(to_half_width(number))
+    words = to_half_width(" ".join(line.text(each) or "" for each in ("text", "remarks", "return_reason")))
+    in_words = (each for each in _NUMBER.findall(words) if len(each) >= _MIN_QUOTED)
+    stated = _NUMBER.findall(to_half_width(line.text("earlier") or ""))
+    return [*([suffix["base"]] if suffix else []), *stated, *in_words][:_MAX_QUOTES]

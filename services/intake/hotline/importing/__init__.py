@@ -1,0 +1,1 @@
+"""Decides which rows of the city's file are new, changed or returned tickets."""

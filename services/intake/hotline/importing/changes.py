@@ -1,0 +1,114 @@
+"""Works out what a row changes in a ticket that was imported before. Pure."""
+
+from uuid import UUID, uuid5
+
+from msgspec.structs import replace
+
+from contracts.intake.commands.hotline import (
+    AddTicketChanges,
+    ChangeTicketDeadline,
+    ReturnTicket,
+    UpdateTicket,
+)
+from contracts.intake.ticket_imports import (
+    RescheduledTicket,
+    ReturnedTicket,
+    ReturnRow,
+    RewordedTicket,
+    RowContent,
+    TicketChange,
+)
+from contracts.intake.views.hotline import OWN_ANSWER, REMARKS, TicketCase
+from contracts.intake.views.ticket_returns import RETURN_LABEL, ReturnOutcome
+from contracts.states import CaseState
+
+_ENDED = frozenset({CaseState.CLOSED, CaseState.ARCHIVED, CaseState.REFUSED, CaseState.CANCELLED})
+
+
+def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: str) -> TicketChange:
+    """Return what a row changes, and its wording whether or not that is new. An empty cell removes nothing.
+
+    `answer` is the hotline's reason if it withdrew the case. A new ticket gets its return, to remember it.
+    """
+    change, found, number = TicketChange(row=row.row), row.sent_back, row.number
+    standing = (case.returns or None) if case else None
+    if found and answer.startswith(OWN_ANSWER):
+        # The district has not sent this ticket back, so any return is the city's.
+        found = replace(found, notice=replace(found.notice, is_explicit=True))
+    if found and (standing is None or standing.is_new(found.notice)):
+        change.returned = _describe_return(row, found, case)
+        change.returning = ReturnTicket(
+            command_id=uuid5(key, f"return {number}"),
+            ticket=number,
+            returned_as=found.number,
+            reason=found.reason,
+            notice=found.notice,
+            row_text=row.text,
+        )
+    elif found and standing and standing.is_unclear(found.notice):
+        change.unclear_return = _describe_return(row, found, case)
+    if case is None or standing is None:
+        return change
+    if row.urgency not in {"", case.urgency} or (row.confidential and not case.confidential):
+        change.updating = UpdateTicket(
+            command_id=uuid5(key, f"update {number}"),
+            ticket=number,
+            urgency=row.urgency,
+            confidential=row.confidential,
+        )
+    change.reworded = new = _build_wording(row, case, is_returned=change.returned is not None)
+    if new:
+        change.adding = AddTicketChanges(
+            command_id=uuid5(key, f"changes {number}"), ticket=number, text=new.text, address=new.address
+        )
+    if change.returned or (due_at := row.due_at) is None:
+        return change
+    # A file from before a return does not bring its old deadline back.
+    if due_at not in (case.due_at, *standing.former_due_ats):
+        command_id = uuid5(key, f"deadline {number}")
+        change.rescheduling = ChangeTicketDeadline(command_id=command_id, ticket=number, due_at=due_at)
+        change.rescheduled = RescheduledTicket(
+            row=row.row, ticket=number, was_due_at=case.due_at, due_at=due_at
+        )
+    change.is_postponed = bool(case.due_at and standing.has_ended and standing.is_postponed(due_at))
+    return change
+
+
+def _describe_return(row: RowContent, found: ReturnRow, case: TicketCase | None) -> ReturnedTicket:
+    return ReturnedTicket(
+        row=row.row,
+        ticket=found.number,
+        case_id=case.case_id if case else None,
+        outcome=case.returns.outcome if case and case.returns else ReturnOutcome.ADDED,
+        reason=found.reason,
+        due_at=row.due_at,
+    )
+
+
+def _build_wording(row: RowContent, case: TicketCase, *, is_returned: bool) -> RewordedTicket | None:
+    is_added = case.state not in _ENDED or is_returned
+    if row.plain_text is not None and not is_added:
+        # It is not left out: a new danger makes a case of its own.
+        return None
+    text = row.text if row.plain_text is None else row.plain_text
+    if row.sent_back:
+        # Remarks may grow after the reason of a return that is known.
+        text = _remove_return(text, row.sent_back.reason if is_returned or not is_added else "")
+    return RewordedTicket(
+        row=row.row, case_id=case.case_id, text=text, address=row.address, is_added=is_added
+    )
+
+
+def _remove_return(text: str, reason: str) -> str:
+    """Return a ticket's text without the label of a return, and without its reason after that label."""
+
+    def remove(part: str) -> str:
+        if (label := RETURN_LABEL.search(part)) is None:
+            return part
+        sentences = (
+            part[: label.start()].strip().rstrip("。"),
+            part[label.end() :].strip().removeprefix(reason),
+        )
+        return "。".join(filter(None, sentences))
+
+    return REMARKS.join(filter(None, map(remove, text.split(REMARKS))))
