@@ -1,1 +1,1 @@
-"""The registry service: the district's places, reference data, accounts, residents and outgoing messages."""
+"""The registry service: places, residents, accounts, messages to people, care and committees."""
