@@ -34,11 +34,12 @@ def _plan_changes(
     database: Database, principal: Principal, query: asks.PlanChanges
 ) -> list[asks.TicketChange]:
     numbers = tuple(each.number for each in query.rows if not each.is_new)
-    found = find_ticket_results(database, principal, FindTicketResults(tickets=numbers))
-    known, changes = _index(found.items), {}
+    known, changes = _index(find_tickets(database, principal, FindTickets(tickets=numbers)).items), {}
+    returned = FindTicketResults(tickets=tuple(each.number for each in query.rows if each.sent_back))
+    withdrawals = find_ticket_results(database, principal, returned).withdrawals if returned.tickets else {}
     for row in query.rows:
         case = known.get(key := normalise_ticket_number(row.number))
-        withdrawal = found.withdrawals.get(case.case_id) if case else None
+        withdrawal = withdrawals.get(case.case_id) if case else None
         changes[key] = plan_change(row, case, query.key, answer=withdrawal.text if withdrawal else "")
     reworded = find_changed(database, principal, [each.adding for each in changes.values() if each.adding])
     for key, each in changes.items():
