@@ -20,6 +20,7 @@ class Hook[T]:
 
     def __init__(self, service_module: str) -> None:
         self._service_module = service_module
+        self._values: list[T] | None = None
 
     def attach(self, *values: T) -> Attachment:
         """Return an entry for a feature's `hooks`."""
@@ -27,6 +28,8 @@ class Hook[T]:
 
     def collect(self) -> list[T]:
         """Return all attached values, in the order in which the service lists its features."""
-        features = import_module(self._service_module).FEATURES
-        attachments = (each for feature in features for each in feature.hooks if each.hook is self)
-        return [value for each in attachments for value in each.values]
+        if self._values is None:
+            features = import_module(self._service_module).FEATURES
+            attachments = (each for feature in features for each in feature.hooks if each.hook is self)
+            self._values = [value for each in attachments for value in each.values]
+        return self._values

@@ -5,7 +5,7 @@ from services.feature import CHASSIS
 from services.intake.archive.feature import ARCHIVE
 from services.intake.case.feature import CASES
 from services.intake.changes.feature import CHANGES
-from services.intake.danger.feature import DANGER_RULES
+from services.intake.danger.feature import DANGERS
 from services.intake.erasure.feature import ERASURE
 from services.intake.export.feature import EXPORTS
 from services.intake.feature import GENERAL
@@ -44,8 +44,8 @@ FEATURES = (
     NOTES,
     CHANGES,
     PROCEEDINGS,
+    DANGERS,
     CASES,
-    DANGER_RULES,
     REFERENCE,
     GENERAL,
     CHASSIS,

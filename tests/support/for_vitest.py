@@ -16,8 +16,8 @@ from gateway.master import CHECKS
 from gateway.site.rates import FIGURES
 from gateway.site.words import TEXTS
 from ops.cell import REPOSITORY
-from services.intake.case.guards import REACH_M
-from services.intake.case.states import RECORDED_AS, Step
+from services.intake.case.lifecycle.guards import REACH_M
+from services.intake.case.model.states import RECORDED_AS, Step
 from tests.support.ballots import a_bundle
 from tests.support.box_bundles import a_committee, a_question, all_in_favour
 from tests.support.tampering import ELECTION, a_secret_bundle

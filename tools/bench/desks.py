@@ -30,7 +30,7 @@ from ops.servers.servers import Servers
 from services.dispatch.deadline.repository import Ledger
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, Results
 from services.governance.meeting.repository import Items
-from services.intake.case.repository import CaseStore, Seals, Timeline, WaitStore
+from services.intake.case.store.repository import CaseStore, Seals, Timeline, WaitStore
 from services.intake.triage.training_program import learn_all
 from services.notify.message.repository import Outgoing
 from services.registry.demo import PASSWORD

@@ -18,7 +18,7 @@ from services.governance.hearing import lifecycle as hearing
 from services.governance.meeting import lifecycle as agenda
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
-from services.intake.case import lifecycle as case
+from services.intake.case.lifecycle import table as case
 from services.registry.care.agreements import lifecycle as agreement
 from services.registry.care.rounds import lifecycle as commitment
 from services.registry.reorganisation import lifecycle as reorganisation

@@ -7,9 +7,9 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.queries import ListStepActors
 from contracts.intake.views.review import StepActor, StepActors
 from contracts.vocabulary import Role
-from services.intake.case import reads
-from services.intake.case.authority import is_staff_for
-from services.intake.case.states import By, Step
+from services.intake.case.access.authority import is_staff_for
+from services.intake.case.model.states import By, Step
+from services.intake.case.store import reads
 
 _NEVER_NAMED = (By.RESIDENT, By.REPORTER)
 

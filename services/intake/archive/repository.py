@@ -9,7 +9,7 @@ from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 from chassis.crypto.merkle import Frontier
 from chassis.data import bulk
 from services.intake.archive.log import Head, Leaf
-from services.intake.case.models import seals
+from services.intake.case.model.tables import seals
 
 metadata = sa.MetaData()
 

@@ -1,1 +1,1 @@
-"""The case aggregate: its life cycle, steps, handlers, repository and queries."""
+"""The six-step loop of a case. Other features attach to its `hooks.py`, so it names none of them."""

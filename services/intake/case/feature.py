@@ -1,45 +1,44 @@
 """Cases from report 上报 to archive 归档."""
 
 from chassis.data.engine import Database
-from chassis.features import ONLY_IDS, Every, Feature, WhenDue, erased, impersonal, kept
+from chassis.features import ONLY_IDS, Every, Feature, Matter, WhenDue, erased, impersonal, kept
+from contracts.changes import BOUNDARY_CHANGES, DEATHS, LOCAL_MOVES, Change
 from services.blackout import TextTable
 from services.intake import metrics
-from services.intake.case import (
-    danger_handlers,
-    danger_timers,
-    handlers,
-    queries,
-    reorganisation_handlers,
-    timers,
-    todos,
-)
-from services.intake.case.lists import own_reports, workload
-from services.intake.case.matters import MATTERS
+from services.intake.case import timers
+from services.intake.case.handlers.loop import COMMANDS, EVENTS
+from services.intake.case.queries import own_reports, todos, workload
+from services.intake.case.queries.cases import QUERIES, count_open_by_state
 from services.intake.hooks import CASE_TEXTS
 
 OPEN_CASES = metrics.OpenCases()
-
-
-def _escalate(database: Database) -> None:
-    """Alert the duty list to dangers without a rescuer's signature, and dispatchers to unheard recordings."""
-    danger_timers.escalate_all(database)
-    danger_timers.alert_for_all_unheard(database)
+MATTERS = (
+    Matter(
+        name="report",
+        owner="the staff of its place, and its lead department",
+        follows=BOUNDARY_CHANGES,
+        stays=(*DEATHS, *LOCAL_MOVES, Change.MOVE_AWAY, Change.DELETION, Change.STAFF_DEPARTURE),
+        note=(
+            "A report belongs to its place, and goes with its building; so does the danger of a missed "
+            "check-in. It never waits for a reporter who has died, left, been deleted or left a post: an "
+            "open question goes back to the dispatcher, and the return visit can be closed without a call. "
+            "Only the guidance centre learns this of a confidential reporter."
+        ),
+    ),
+)
 
 
 def _show_open_cases(database: Database) -> None:
     """Refresh the gauge of open cases."""
-    OPEN_CASES.show(queries.count_open_by_state(database))
+    OPEN_CASES.show(count_open_by_state(database))
 
 
 CASES = Feature(
-    commands=(*handlers.COMMANDS, *danger_handlers.COMMANDS),
-    queries=(*queries.QUERIES, *workload.QUERIES, *danger_handlers.QUERIES, *own_reports.QUERIES),
-    events=handlers.EVENTS,
+    commands=COMMANDS,
+    queries=(*QUERIES, *workload.QUERIES, *own_reports.QUERIES),
+    events=EVENTS,
     timers=(
         WhenDue("archive_rested", timers.archive_all_due),
-        WhenDue("confirm_dangers", danger_timers.confirm_all_overdue),
-        WhenDue("escalate", _escalate),
-        WhenDue("move_cases", reorganisation_handlers.move_all),
         Every("sum_up_week", workload.publish_weekly_summary, seconds=600.0),
         Every("release_merged", timers.release_merged, seconds=600.0, eager=True, exclusive=True),
         Every("complete_waits", timers.complete_waits, seconds=86_400.0, eager=True, first_only=True),

@@ -10,15 +10,15 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from chassis.refusal import Refusal
-from services.intake.case.case import Case
-from services.intake.case.correction_handlers import leave_master
-from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.persistence import is_followed, save
-from services.intake.case.repository import CaseStore, StoredTimelines, Timeline, WaitStore
-from services.intake.case.seal import SALT_BYTES
-from services.intake.case.states import State
+from services.intake.case.handlers.corrections import leave_master
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.lifecycle.time_limits import find_due_card, reassign_wait, remind, start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.seal import SALT_BYTES
+from services.intake.case.model.states import State
 from services.intake.case.steps import archiving, restoring, triage
-from services.intake.case.time_limits import find_due_card, reassign_wait, remind, start_wait
+from services.intake.case.store.repository import CaseStore, StoredTimelines, Timeline, WaitStore
+from services.intake.case.store.saving import is_followed, save
 
 log = structlog.get_logger()
 _BATCH_SIZE = 100

@@ -3,9 +3,9 @@
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import on
 from contracts.registry.events import WatchAlarmUpdated
-from services.intake.case.persistence import save
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import STILL_OPEN
+from services.intake.case.model.states import STILL_OPEN
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import save
 from services.intake.changes import steps
 
 

@@ -13,18 +13,18 @@ from contracts.intake.events import MovedWith
 from contracts.intake.views.absences import AbsenceCause
 from contracts.intake.views.proceedings import CasePerson, PersonPart
 from contracts.registry.events import PersonChanged, PersonDeleted
-from services.intake.case.absence.disclosure import may_tell_department
-from services.intake.case.absence.repository import AbsenceStore
-from services.intake.case.absence_state import Absence
-from services.intake.case.absences import is_secret
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.persistence import save
-from services.intake.case.records import get_application, get_record
-from services.intake.case.repository import CaseStore, WaitStore
-from services.intake.case.states import STILL_OPEN, State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.absence import is_secret
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_application, get_record
+from services.intake.case.model.states import STILL_OPEN, State
+from services.intake.case.model.values import Absence
 from services.intake.case.steps import triage
+from services.intake.case.store.repository import CaseStore, WaitStore
+from services.intake.case.store.saving import save
 from services.intake.changes import steps
+from services.intake.changes.absent_persons import AbsenceStore
+from services.intake.changes.disclosure import may_tell_department
 from services.intake.changes.places import transfer
 from services.intake.reference.repository import find_grid
 

@@ -1,4 +1,6 @@
-"""Moves open cases with their building or their applicant; closed cases stay."""
+"""Moves open cases with their building, their applicant or a reorganised place; closed cases stay."""
+
+from datetime import datetime
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -6,13 +8,15 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.principal import COMMUNITY_WORK
 from contracts.intake.events import MovedWith
-from services.intake.case.advancing import Outcome, chain_step
-from services.intake.case.case import Case
-from services.intake.case.persistence import save
-from services.intake.case.reorganisation_handlers import move
-from services.intake.case.repository import CaseStore
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, chain_step
+from services.intake.case.lifecycle.permissions import check_timer_step
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By, Step
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import save
 from services.intake.changes.steps import release_mediator
-from services.intake.reference.repository import PlaceStore, find_grid
+from services.intake.reference.changes import map_destinations
+from services.intake.reference.repository import PlaceStore, find_grid, load_grid_changes
 from services.intake.reference.values import Grid
 
 _BATCH_SIZE = 100
@@ -55,3 +59,35 @@ def _follow_building(case: Case, uow: UnitOfWork) -> bool:
     if grid is not None:
         transfer(case, grid, MovedWith.BUILDING, uow)
     return grid is not None
+
+
+def move(case: Case, to: Grid, *, moved_with: MovedWith | None = None, now: datetime) -> Outcome:
+    """划转: move a case to another grid, and remember its former place. Pure."""
+    left = (code for code in (case.community, case.grid) if code not in (to.community, to.code))
+    former = tuple(dict.fromkeys((*case.former_places, *left)))
+    came_from = {"from_community": case.community, "from_grid": case.grid}
+    cause = {"moved_with": moved_with} if moved_with else {}
+    return advance(
+        case,
+        check_timer_step(case, Step.MOVE, now),
+        Actor(By.SYSTEM, now),
+        changes={"community": to.community, "grid": to.code, "former_places": former},
+        detail={**came_from, **cause, "community": to.community, "grid": to.code},
+        event_fields={**came_from, **cause},
+    )
+
+
+def move_all(database: Database) -> None:
+    """Move the open cases of all changed places, also one that raced with the change or was reopened."""
+    with database.reading() as connection:
+        changes = load_grid_changes(connection)
+    moved = _BATCH_SIZE if changes else 0
+    while moved == _BATCH_SIZE:
+        with database.writing(Context.for_system()) as uow:
+            places = uow.store(PlaceStore)
+            places.prefetch(code for each in changes for code in (each.grid, each.successor))
+            goes_to = map_destinations(changes, places.get, to_local_day(uow.now))
+            found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH_SIZE)
+            for case in found:
+                save(move(case, goes_to[case.community, case.grid], now=uow.now), uow)
+        moved = len(found)

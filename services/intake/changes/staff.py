@@ -8,12 +8,12 @@ from chassis.processing.events import on
 from contracts.intake.views.absences import AbsenceCause
 from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Role
-from services.intake.case.absence_state import Absence
-from services.intake.case.case import Case
-from services.intake.case.persistence import save
-from services.intake.case.records import get_mediation
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import By
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_mediation
+from services.intake.case.model.states import By
+from services.intake.case.model.values import Absence
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import save
 from services.intake.changes.persons import note_absence
 from services.intake.changes.steps import release_mediator
 

@@ -9,19 +9,19 @@ from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
 from contracts.intake.views.absences import AbsenceCause
 from contracts.procedures import Procedure
 from contracts.registry.events import AlarmNews, WatchAlarmUpdated
-from services.intake.case.absence_state import Absence
-from services.intake.case.absences import (
+from services.intake.case.lifecycle.advancing import Actor, Outcome, Values, advance, build_event
+from services.intake.case.lifecycle.permissions import check_timer_step, find_timer_row
+from services.intake.case.model.absence import (
     REPORTER,
     is_secret,
     list_absences,
     list_absent_subjects,
     set_absence,
 )
-from services.intake.case.advancing import Actor, Outcome, Values, advance, build_event
-from services.intake.case.case import Case
-from services.intake.case.permissions import check_timer_step, find_timer_row
-from services.intake.case.records import get_application, get_mediation, get_record
-from services.intake.case.states import STILL_OPEN, UNRESOLVED, By, State, Step
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_application, get_mediation, get_record
+from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, By, State, Step
+from services.intake.case.model.values import Absence
 
 _NEWS = {AbsenceCause.DECEASED: AbsenceNews.DIED, None: AbsenceNews.RETURNED}
 

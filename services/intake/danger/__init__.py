@@ -1,1 +1,1 @@
-"""Danger to life: rules and a model that recognise an emergency in the text of a report."""
+"""Dangers to life: confirming and dismissing them, rescuers, the duty list, and a district's rules."""

@@ -21,7 +21,7 @@ from contracts.intake.commands.danger import SaveDutyList
 from contracts.intake.queries import GetDutyList
 from contracts.intake.views.danger import DutyLevel, DutyList
 from contracts.vocabulary import Role
-from services.intake.danger.repository import metadata
+from services.intake.recognition.repository import metadata
 
 DEFAULT = DutyList(levels=(DutyLevel(after_min=30, accounts=()),))
 # Dispatchers may not edit the list, because it says who is alerted when they do not answer.

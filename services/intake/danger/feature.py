@@ -1,14 +1,32 @@
-"""The rules that recognise dangers, and the duty list."""
+"""Dangers to life, the rules that recognise them, and the duty list."""
 
-from chassis.features import NAMES_STAFF, Feature, NoOpenMatters, kept
-from services.intake.danger import duty_list, handlers
+from functools import partial
 
-DANGER_RULES = Feature(
-    commands=(*handlers.COMMANDS, *duty_list.COMMANDS),
-    queries=(*handlers.QUERIES, *duty_list.QUERIES),
+from chassis.features import NAMES_STAFF, Feature, NoOpenMatters, WhenDue, kept
+from services.intake.case.hooks import (
+    AFTER_EVENT,
+    BEFORE_SAVE,
+    EXTEND_CLASSIFICATION,
+    EXTEND_REPORT,
+    REPEAT_STEP,
+)
+from services.intake.danger import duty_list, handlers, rescues, rule_handlers, timers
+from services.intake.danger.escalation import update_marks
+
+DANGERS = Feature(
+    commands=(*handlers.COMMANDS, *rule_handlers.COMMANDS, *duty_list.COMMANDS),
+    queries=(*handlers.QUERIES, *rule_handlers.QUERIES, *duty_list.QUERIES),
+    timers=(WhenDue("confirm_dangers", timers.confirm_all_overdue), WhenDue("escalate", timers.alert_all)),
     tables=(kept("danger_rules", "duty_list", why=NAMES_STAFF),),
+    hooks=(
+        BEFORE_SAVE.attach(lambda step, before, uow: update_marks(step, before, now=uow.now)),
+        EXTEND_REPORT.attach(rescues.rescue_complainant),
+        EXTEND_CLASSIFICATION.attach(partial(rescues.send_rescuer, is_chosen=True)),
+        AFTER_EVENT.attach(rescues.merge_back),
+        REPEAT_STEP.attach(rescues.repeat_on_rescue),
+    ),
     matters=NoOpenMatters(
-        "It holds settings. An alarm skips whoever has left their post, and reaches the inspectors "
+        "A danger is a report. An alarm skips whoever has left their post, and reaches the inspectors "
         "if nobody is left."
     ),
 )

@@ -1,100 +1,157 @@
-"""Handlers that read, test and save the danger rules."""
+"""Handlers for dangers to life: the answers of dispatchers and reporters, and the list of open dangers."""
+
+from contextlib import suppress
+from operator import attrgetter
+from uuid import UUID
+
+from msgspec import UNSET
+from msgspec.structs import replace
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
-from chassis.principal import Principal, require_account_id
+from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
-from chassis.refusal import Forbidden, NotFound, StaleVersion
-from contracts.categories import Traits
-from contracts.intake.commands.danger import SaveDangerRules
-from contracts.intake.queries import GetDangerRules, TryDangerRules
-from contracts.intake.views.danger import DangerRules, DangerRulesReceipt, DangerRulesView, DangerTrial
+from chassis.refusal import Forbidden, NotFound
+from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, StateDanger
+from contracts.intake.queries import ListDangers
+from contracts.intake.views.cases import CaseReceipt
+from contracts.intake.views.danger import DangerStatus, OpenDanger, OpenDangers
 from contracts.vocabulary import Role
-from services.intake.danger.repository import (
-    BUILT_IN,
-    RuleVersions,
-    SavedRules,
-    compile_rules,
-    load_recogniser,
-    load_routing,
-    lock_versions,
-    read_latest_version,
-    route_rules,
+from services.intake.case.access.authority import is_staff_for
+from services.intake.case.model import tables
+from services.intake.case.model.case import Case
+from services.intake.case.model.categorising import is_category_of
+from services.intake.case.model.expressions import DANGER_RANK, IS_UNANSWERED_DANGER
+from services.intake.case.model.states import UNRESOLVED
+from services.intake.case.steps import alarms, window_code
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import load_for_command, save
+from services.intake.danger import steps as danger_steps
+from services.intake.danger.rescue_plan import plan_rescue
+from services.intake.danger.rescues import merge_back, recognise_danger, send_rescuer
+from services.intake.recognition.recogniser import Recogniser
+from services.intake.recognition.repository import get_recogniser, load_recogniser
+from services.intake.reference.repository import CategoryStore, find_category
+from services.intake.reference.values import Category
+
+_MAX_LISTED = 100
+c = tables.cases.c
+_UNANSWERED = (
+    CaseStore.select()
+    .where(IS_UNANSWERED_DANGER)
+    .order_by(c.beyond_limit, DANGER_RANK, c.danger_due_at.nulls_last(), c.reported_at.desc(), c.case_id)
+    .limit(_MAX_LISTED)
 )
-from services.intake.danger.routing import list_named_codes
-from services.intake.reference.repository import find_category
-from services.refusals import UnknownCategory
-
-_EDITORS = (Role.DISPATCHER, Role.OPERATOR)
-_READERS = (*_EDITORS, Role.INSPECTOR)
 
 
-def save_rules(save: SaveDangerRules, uow: UnitOfWork) -> DangerRulesReceipt:
-    """Save a new version of the rules. Raises: Forbidden, UnreadableRule, UnknownCategory, StaleVersion."""
-    if not uow.principal.has(*_EDITORS):
-        raise Forbidden
-    compile_rules(save.rules)
-    traits = _load_traits(save.rules, uow)
-    lock_versions(uow.connection)
-    versions, latest = uow.store(RuleVersions), read_latest_version(uow.connection)
-    # Earlier commands of this batch are not in the table yet.
-    while versions.get(latest + 1) is not None:
-        latest += 1
-    if save.expected_version not in (None, latest):
-        raise StaleVersion(expected=save.expected_version, actual=latest)
-    saved = SavedRules(
-        version=latest + 1,
-        saved_at=uow.now,
-        saved_by=require_account_id(uow.principal),
-        rules=save.rules,
-        traits=traits,
+def confirm(confirmation: ConfirmDanger, uow: UnitOfWork) -> CaseReceipt:
+    """确认危险: confirm a danger and send a rescuer."""
+    case = load_for_command(uow, confirmation.case_id)
+    return save(send_rescuer(danger_steps.confirm(case, confirmation, uow.principal, now=uow.now), uow), uow)
+
+
+def dismiss(dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
+    """排除危险: dismiss a danger, in both the repair and its rescue."""
+    case = load_for_command(uow, dismissal.case_id)
+    receipt = _dismiss(case, dismissal, uow)
+    if other_id := case.danger.rescue_id or case.danger.rescue_of:
+        other = load_for_command(uow, other_id)
+        if (
+            other.danger.is_active
+            and other.state in UNRESOLVED
+            and case.case_id in {other.danger.rescue_id, other.danger.rescue_of}
+        ):
+            # A complaint about the dispatchers and its rescue are in different hands.
+            with suppress(Forbidden, NotFound):
+                _dismiss(other, replace(dismissal, expected_version=None), uow)
+    return receipt
+
+
+def state_danger(statement: StateDanger, uow: UnitOfWork) -> CaseReceipt:
+    """答复有无危险: record the reporter's yes or no."""
+    window_code.check_statement(statement, uow.principal)
+    outcome = danger_steps.state_danger(
+        load_for_command(uow, statement.case_id), statement, uow.principal, now=uow.now
     )
-    versions.put(saved.version, saved)
-    return DangerRulesReceipt(version=saved.version)
+    save(outcome, uow)
+    return outcome.case.receipt_with_danger()
 
 
-def get_rules(database: Database, principal: Principal, query: GetDangerRules) -> DangerRulesView:
-    """Return a version of the rules, with today's categories. Raises: Forbidden, NotFound."""
-    if not principal.has(*_READERS):
+def list_dangers(database: Database, principal: Principal, _query: ListDangers) -> OpenDangers:
+    """Return the dangers that no dispatcher has answered. Raises: Forbidden."""
+    if not principal.has(Role.DISPATCHER):
         raise Forbidden
     with database.reading() as connection:
-        latest = read_latest_version(connection)
-        number = query.number or latest
-        saved = RuleVersions.find(connection, [number]).get(number)
-        if saved is None and number != BUILT_IN:
-            raise NotFound
-        rules = route_rules(saved, load_routing(connection, saved, to_local_day(cell_now(connection))))
-    saved_at = None if saved is None else saved.saved_at
-    return DangerRulesView(version=number, latest=latest, saved_at=saved_at, rules=rules)
+        found = CaseStore.fetch(connection, _UNANSWERED)
+        cases = [each for each in found if is_staff_for(principal, each.access_scope)]
+        if not cases:
+            return OpenDangers(items=())
+        today = to_local_day(cell_now(connection))
+        recogniser = load_recogniser(connection, today)
+        in_force = {
+            each.code: each for each in CategoryStore.read(connection, "", {}) if each.in_force(today)
+        }
+        rescues = CaseStore.find(
+            connection, [each.danger.rescue_id for each in cases if each.danger.rescue_id]
+        )
+    return OpenDangers(items=tuple(_build_danger_view(case, recogniser, in_force, rescues) for case in cases))
 
 
-def try_rules(database: Database, principal: Principal, query: TryDangerRules) -> DangerTrial:
-    """Test the given or current rules against a text. Raises: Forbidden, UnreadableRule."""
-    if not principal.has(*_READERS):
-        raise Forbidden
-    if query.rules is not None:
-        recogniser = compile_rules(query.rules)
-    else:
-        with database.reading() as connection:
-            recogniser = load_recogniser(connection, to_local_day(cell_now(connection)))
-    found = recogniser.recognise(query.text)
-    if found is None:
-        return DangerTrial(danger=False, rule=None, words=None)
-    return DangerTrial(danger=True, rule=found.rule, words=found.words, certain=found.certain)
+def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
+    named = find_category(uow, case.category)
+    is_only_rescue = get_recogniser(uow).is_only_rescue(case.category)
+    if not is_category_of(case, named):
+        named = None
+    outcome = danger_steps.dismiss(
+        case, dismissal, uow.principal, named, is_only_rescue=is_only_rescue, now=uow.now
+    )
+    receipt = save(outcome, uow)
+    return merge_back(outcome.case, uow) or receipt
 
 
-def _load_traits(rules: DangerRules, uow: UnitOfWork) -> dict[str, Traits]:
-    """Return the traits of the categories that the rules name. Raises: UnknownCategory."""
-    traits = {}
-    for code in sorted(list_named_codes(rules)):
-        if (category := find_category(uow, code)) is None:
-            raise UnknownCategory(category=code)
-        traits[code] = category.traits
-    return traits
+def _build_danger_view(
+    case: Case, recogniser: Recogniser, categories: dict[str, Category], rescues: dict[UUID, Case]
+) -> OpenDanger:
+    assert case.danger.status is not None, "only cases with a danger are listed"
+    found = recognise_danger(case, recogniser)
+    rescue = rescues[case.danger.rescue_id] if case.danger.rescue_id else case
+    plan = plan_rescue(rescue, found, recogniser, categories.get)
+    destination = plan.rescuer or plan.named
+    spoken = case.machine_words if case.current_alarm.transcribed else ()
+    return OpenDanger(
+        case_id=case.case_id,
+        number=case.number,
+        version=case.version,
+        state=case.state,
+        status=case.danger.status,
+        text="\n".join(filter(None, (case.text, *case.later_words, *spoken))),
+        address=case.address,
+        withheld=rescue.confidential and rescue.redaction is None,
+        community=case.community,
+        grid=case.grid,
+        reported_at=case.reported_at,
+        confirms_at=case.danger.due_at,
+        rule=None if found is None else found.rule,
+        words=None if found is None else found.words,
+        lead=destination.department if destination and alarms.can_be_dispatched(rescue) else rescue.lead,
+        moves_to=plan.rescuer.department if plan.rescuer and rescue.lead else None,
+        beyond_limit=case.danger.beyond_limit,
+        anonymous=case.anonymous,
+        certain=case.certain,
+        denied=case.danger_denied,
+        rescue_id=case.danger.rescue_id,
+        transcribed=bool(spoken and case.danger.status is DangerStatus.SUSPECTED and not case.danger.due_at)
+        or UNSET,
+    )
 
 
-COMMANDS = (command(SaveDangerRules, save_rules),)
-QUERIES = (answer(GetDangerRules, get_rules), answer(TryDangerRules, try_rules))
+_OF_CASE = ((CaseStore, attrgetter("case_id")),)
+COMMANDS = (
+    command(ConfirmDanger, confirm, loads=_OF_CASE),
+    command(DismissDanger, dismiss, loads=_OF_CASE),
+    command(StateDanger, state_danger, loads=_OF_CASE),
+)
+QUERIES = (answer(ListDangers, list_dangers),)

@@ -16,13 +16,13 @@ from contracts.intake.erasure import ErasedInCase, Wording
 from contracts.intake.erasure_queries import EraseInCase, FinishErasure, ListQueuedErasures, RepeatErasure
 from contracts.intake.views.erasure import ErasureCause, ErasureRecord, ErasureState, Mark
 from services.blackout import black_out_case
-from services.intake.case.case import Case
-from services.intake.case.erasures import Erasure, ErasureStore
-from services.intake.case.repository import CaseStore
-from services.intake.case.speech.queue import jobs
-from services.intake.case.steps.transcripts import remove_transcripts
+from services.intake.case.model.case import Case
+from services.intake.case.store.repository import CaseStore
 from services.intake.erasure import seals
+from services.intake.erasure.queue import Erasure, ErasureStore
 from services.intake.hooks import CASE_TEXTS, DELETE_HASHES
+from services.intake.transcription.queue import jobs
+from services.intake.transcription.steps import remove_transcripts
 
 _QUEUED = sa.text("SELECT erasure_id FROM case_erasure WHERE state = 'queued' ORDER BY at DESC LIMIT 100")
 _DROP = sa.text("DELETE FROM case_erasure WHERE erasure_id = :erasure_id AND state = 'queued'")

@@ -12,12 +12,12 @@ from chassis.data.engine import Database
 from chassis.data.timeouts import allow_scans
 from chassis.processing.queries import answer_system
 from contracts.intake.erasure_queries import FindExpiredFiles
-from services.intake.case.case import Case
-from services.intake.case.erasures import may_accuse
-from services.intake.case.persistence import load_for_command
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import State
-from services.intake.case.steps.transcripts import remove_transcripts
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import load_for_command
+from services.intake.erasure.queue import may_accuse
+from services.intake.transcription.steps import remove_transcripts
 
 # A few scans a night cost less than an index, for which every report would pay.
 _HOLDERS = sa.text("""

@@ -1,7 +1,8 @@
 """Blacking out words and removing files in cases."""
 
 from chassis.features import Feature, NoOpenMatters, impersonal, kept
-from services.intake.erasure import erasing, expiry, persons, proposals, todos
+from services.intake.case.hooks import AFTER_SAVE, LIST_ERASED_FILES
+from services.intake.erasure import erasing, expiry, persons, proposals, queue, todos
 from services.intake.hooks import DELETE_HASHES
 
 # Finds each reply that has one of the ids anywhere. Most begin with a case's id and have no other, which
@@ -22,7 +23,11 @@ ERASURE = Feature(
     commands=proposals.COMMANDS,
     queries=(*proposals.QUERIES, *persons.QUERIES, *erasing.QUERIES, *expiry.QUERIES),
     tables=(kept("case_erasure"), impersonal("sealed_document")),
-    hooks=(DELETE_HASHES.attach(_CLEAR_FINGERPRINTS),),
+    hooks=(
+        AFTER_SAVE.attach(queue.queue_removed_files),
+        LIST_ERASED_FILES.attach(queue.list_blacked_out_files),
+        DELETE_HASHES.attach(_CLEAR_FINGERPRINTS),
+    ),
     matters=NoOpenMatters(
         "A request to black out words belongs to its case, and waits for a role, not for a person."
     ),

@@ -18,25 +18,26 @@ from chassis.processing.queries import answer_system
 from contracts.intake.erasure import DeletedPerson, Wording
 from contracts.intake.erasure_queries import ErasePerson
 from contracts.intake.views.erasure import ErasureCause
-from services.intake.case import models, reads
-from services.intake.case.case import Case
-from services.intake.case.erasures import Erasure, ErasureStore, erasures, may_accuse
 from services.intake.case.lists.conditions import contains
-from services.intake.case.lists.own_reports import NAMES_ANOTHER
 from services.intake.case.lists.search_conditions import KEYS
-from services.intake.case.repository import CaseStore
-from services.intake.case.search.terms import list_index_keys, normalise, to_address_key
+from services.intake.case.model import tables
+from services.intake.case.model.case import Case
+from services.intake.case.queries.own_reports import NAMES_ANOTHER
+from services.intake.case.store import reads
+from services.intake.case.store.repository import CaseStore
 from services.intake.deleted_persons import (
     MAX_MENTIONS,
     add_stated_wording,
     list_accounts,
     list_distinct_names,
 )
+from services.intake.erasure.queue import Erasure, ErasureStore, erasures, may_accuse
 from services.intake.hooks import ERASE_MENTIONS
+from services.intake.search.terms import list_index_keys, normalise, to_address_key
 
 _OWN = "WHERE reporter_id = ANY(%(accounts)s::uuid[]) OR submitter_id = ANY(%(accounts)s::uuid[])"
 _NAMED = CaseStore.select().where(NAMES_ANOTHER)
-c, _INDEX = models.cases.c, models.words.c
+c, _INDEX = tables.cases.c, tables.words.c
 
 
 def erase_person(database: Database, context: Context, query: ErasePerson) -> bool:

@@ -28,12 +28,12 @@ from contracts.intake.views.erasure import (
     ErasureView,
 )
 from contracts.vocabulary import Role
-from services.intake.case import reads
-from services.intake.case.case import Case
-from services.intake.case.disclosure import find_disclosure, may_read
-from services.intake.case.erasures import Erasure, ErasureStore, find_copies, queue
-from services.intake.case.persistence import load_for_command
-from services.intake.case.validation import clean_text
+from services.intake.case.access.disclosure import find_disclosure, may_read
+from services.intake.case.model.case import Case
+from services.intake.case.model.validation import clean_text
+from services.intake.case.store import reads
+from services.intake.case.store.saving import load_for_command
+from services.intake.erasure.queue import Erasure, ErasureStore, find_copies, queue
 
 # No community staff may confirm; otherwise two colleagues could black out what residents say about them.
 CONFIRM = (Role.DISPATCHER, Role.INSPECTOR)

@@ -9,9 +9,10 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from services.intake.case import reads, seal
-from services.intake.case.case import Case
-from services.intake.case.states import Step
+from services.intake.case.model import seal
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import Step
+from services.intake.case.store import reads
 
 # The bytes of each document by its kind and reference, in the order of the commitments.
 Documents = dict[tuple[str, str], bytes]

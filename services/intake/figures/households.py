@@ -4,9 +4,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.sql import Query, inline, text_at
-from services.intake.case.joining.members import HOUSEHOLD
-from services.intake.case.models import cases
-from services.intake.case.states import State
+from services.intake.case.model.states import State
+from services.intake.case.model.tables import cases
+from services.intake.case.store.merged import HOUSEHOLD
 from services.intake.figures import models as figures
 from services.intake.figures.reads import IS_IN_PERIOD, UNCLASSIFIED, Period
 from services.intake.figures.tally import NO_PLACE, WHOLE_DISTRICT, Scope

@@ -17,13 +17,13 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.categories import Flag
-from services.intake.case import reads
-from services.intake.case.advancing import Actor, Entry, Outcome, advance, chain_step
-from services.intake.case.case import Case
-from services.intake.case.permissions import check_timer_step
-from services.intake.case.persistence import save
-from services.intake.case.repository import CaseStore, Timeline
-from services.intake.case.states import STILL_OPEN, By, State, Step
+from services.intake.case.lifecycle.advancing import Actor, Entry, Outcome, advance, chain_step
+from services.intake.case.lifecycle.permissions import check_timer_step
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import STILL_OPEN, By, State, Step
+from services.intake.case.store import reads
+from services.intake.case.store.repository import CaseStore, Timeline
+from services.intake.case.store.saving import save
 from services.intake.figures.tally import NO_PLACE, Tally
 
 # No limit is missed during a suspension, so a suspended case takes one over once it is resumed.

@@ -13,11 +13,10 @@ from sqlalchemy import Connection
 from chassis.data.sql import Condition, Expression, Query, inline, is_one_of
 from chassis.local_time import SHANGHAI
 from contracts.categories import Flag
-from services.intake.case.joining.members import build_household_key
-from services.intake.case.lists.expressions import IS_COMPLAINT, has_flag
-from services.intake.case.models import cases, timeline
-from services.intake.case.outcome.models import merged_rating
-from services.intake.case.states import Step
+from services.intake.case.model.expressions import IS_COMPLAINT, has_flag
+from services.intake.case.model.states import Step
+from services.intake.case.model.tables import cases, merged_rating, timeline
+from services.intake.case.store.merged import build_household_key
 from services.intake.figures import models
 from services.intake.figures.formulas import (
     ADDED,

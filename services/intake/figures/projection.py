@@ -8,8 +8,8 @@ from sqlalchemy import Connection
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.case.advancing import Entry
-from services.intake.case.timeline_feed import Window, list_changed_case_ids
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.store.timeline_feed import Window, list_changed_case_ids
 from services.intake.figures import repository
 from services.intake.figures.repository import Cell
 from services.intake.figures.tally import Attribution, Tally, list_contributions

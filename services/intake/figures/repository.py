@@ -13,11 +13,11 @@ from chassis.data import bulk
 from chassis.data.sql import equals_any
 from contracts.categories import Purpose, Traits
 from contracts.procedures import Procedure
-from services.intake.case import models
-from services.intake.case.advancing import Entry
-from services.intake.case.lists.expressions import IS_COMPLAINT, IS_CONFIDENTIAL
-from services.intake.case.repository import Timeline
-from services.intake.case.timeline_feed import TimelineReader
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.model import tables
+from services.intake.case.model.expressions import IS_COMPLAINT, IS_CONFIDENTIAL
+from services.intake.case.store.repository import Timeline
+from services.intake.case.store.timeline_feed import TimelineReader
 from services.intake.figures.cohorts import CountedAs
 from services.intake.figures.models import cases, cursor, months, sums
 from services.intake.figures.tally import COUNTERS, NO_PLACE, Attribution, Scope, Tally, compute_counters
@@ -28,7 +28,7 @@ _ENTRIES = (
     "ON id = case_id AND position > last ORDER BY case_id, position"
 )
 _TALLIES = sa.text("SELECT tally::text FROM figure_case WHERE case_id = ANY(:ids)")
-c = models.cases.c
+c = tables.cases.c
 _PLACES = sa.select(
     c.case_id, c.community, c.grid, IS_CONFIDENTIAL, IS_COMPLAINT.label("is_complaint"), c.stated_traits
 ).where(equals_any(c.case_id, "ids"))

@@ -11,9 +11,9 @@ from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid
 from contracts.intake.queries import CountReportedCases, ListFigureRows
 from contracts.intake.views.review import CaseTotals, FigureRows
-from services.intake.case.lists.expressions import HIDES_PLACE
-from services.intake.case.models import cases
-from services.intake.case.states import State
+from services.intake.case.model.expressions import HIDES_PLACE
+from services.intake.case.model.states import State
+from services.intake.case.model.tables import cases
 from services.intake.figures import models
 from services.intake.figures.formulas import FORMULAS, REPORTED, Figure, get_formula
 from services.intake.figures.reads import HAS_MISSED_LIMIT, IS_IN_PERIOD, Period, add_counters

@@ -10,8 +10,8 @@ import msgspec
 
 from chassis.local_time import to_local_day
 from contracts.vocabulary import SATISFIED_FROM
-from services.intake.case.advancing import Entry
-from services.intake.case.states import By, State, Step
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.model.states import By, State, Step
 from services.intake.figures.cohorts import CountedAs
 
 _BEGINNINGS = frozenset({Step.REPORT, Step.SETTLE_ON_SPOT, Step.RESOLUTION_CERTIFIED})

@@ -13,14 +13,8 @@ from chassis.data.sql import Condition, equals_any, inline, json_at, text_at
 from contracts.categories import Flag
 from contracts.history import HistorySubject
 from contracts.procedures import Procedure
-from services.intake.case.lists.expressions import (
-    IS_PRIVATE,
-    IS_WITHHELD,
-    MEANING,
-    PROCEDURE,
-    has_flag,
-)
-from services.intake.case.models import cases
+from services.intake.case.model.expressions import IS_PRIVATE, IS_WITHHELD, MEANING, PROCEDURE, has_flag
+from services.intake.case.model.tables import cases
 from services.intake.reference.meanings import has_meaning
 
 c = cases.c

@@ -17,14 +17,14 @@ from contracts.intake.history_queries import ListCaseHistory
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import Procedure
 from contracts.vocabulary import Role
-from services.intake.case.case import Case
-from services.intake.case.lists.expressions import IS_OPEN
-from services.intake.case.models import cases
-from services.intake.case.records import get_application, get_decision
-from services.intake.case.repository import CaseStore, WaitStore
-from services.intake.case.states import UNRESOLVED
+from services.intake.case.lifecycle.time_limits import Wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_OPEN
+from services.intake.case.model.proceeding import get_application, get_decision
+from services.intake.case.model.states import UNRESOLVED
+from services.intake.case.model.tables import cases
 from services.intake.case.steps.urging import get_deadline, is_overdue
-from services.intake.case.time_limits import Wait
+from services.intake.case.store.repository import CaseStore, WaitStore
 from services.intake.history.conditions import is_listed_application, is_listed_report
 from services.intake.reference.meanings import list_meaning_keys
 from services.intake.reference.public_categories import load_public_meanings

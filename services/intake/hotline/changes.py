@@ -21,11 +21,11 @@ from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
-from services.intake.case import reads
-from services.intake.case.case import Case
-from services.intake.case.guards import MAX_ADDITIONS
-from services.intake.case.persistence import load_for_command
-from services.intake.case.states import STILL_OPEN, State
+from services.intake.case.lifecycle.guards import MAX_ADDITIONS
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import STILL_OPEN, State
+from services.intake.case.store import reads
+from services.intake.case.store.saving import load_for_command
 from services.intake.hotline.returns import BEFORE_REASON, add_city_words
 from services.intake.hotline.tickets import Ticket, Tickets, load_ticket, mark_address, tickets
 

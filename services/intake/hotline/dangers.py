@@ -27,16 +27,17 @@ from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
-from services.intake.case import handlers, later_word_handlers, reads
-from services.intake.case.case import Case
-from services.intake.case.confidentiality_handlers import mark_for_caller
-from services.intake.case.guards import MAX_ADDITIONS
-from services.intake.case.permissions import list_roles
-from services.intake.case.persistence import load_for_command
-from services.intake.case.states import By, State, Step
+from services.intake.case.handlers import later_words
+from services.intake.case.handlers.confidentiality import mark_for_caller
+from services.intake.case.handlers.loop import report
+from services.intake.case.lifecycle.guards import MAX_ADDITIONS
+from services.intake.case.lifecycle.permissions import list_roles
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By, State, Step
 from services.intake.case.steps.later_danger import is_live
-from services.intake.danger.repository import get_recogniser, load_recogniser
-from services.intake.hotline import tickets
+from services.intake.case.store.saving import load_for_command
+from services.intake.hotline import case_view, tickets
+from services.intake.recognition.repository import get_recogniser, load_recogniser
 from services.intake.reference.repository import find_grid
 
 # Later than this, the same words under a new number are another emergency.
@@ -104,7 +105,7 @@ def _get_or_report_numbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Tick
     if earlier is not None and uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket)) is None:
         case = load_for_command(uow, earlier.case_id)
         is_recent = is_live(case) or uow.now - case.reported_at < _CORRECTED_WITHIN
-        if is_recent and reads.find_city_ticket(uow.connection, case) is None:
+        if is_recent and case_view.find_city_ticket(uow.connection, case) is None:
             tickets.attach(row, case.case_id, uow)
             return TicketReceipt(case_id=case.case_id, new=True)
     return tickets.import_ticket(row, uow)
@@ -123,7 +124,7 @@ def _get_or_report_unnumbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Ti
             address and address in {row.address, row.address.removesuffix(f" {GUESSED}")}
         ):
             return TicketReceipt(case_id=known.case_id, new=False)
-    receipt = handlers.report(tickets.build_report(row, now=uow.now), uow)
+    receipt = report(tickets.build_report(row, now=uow.now), uow)
     if store.get(command.fingerprint) is None:
         store.put(command.fingerprint, RaisedDanger(digest=command.fingerprint, case_id=row.case_id))
     return TicketReceipt(case_id=row.case_id, new=True, danger=receipt.danger is True)
@@ -158,7 +159,7 @@ def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork)
     """Add a text to a case, or report it as a new case at the same place; return the case with the text."""
     case = load_for_command(uow, case_id)
     if _takes_additions(case):
-        later_word_handlers.add_text(AddText(command_id=row.command_id, case_id=case_id, text=text), uow)
+        later_words.add_text(AddText(command_id=row.command_id, case_id=case_id, text=text), uow)
         case = load_for_command(uow, case_id)
         linked = (case, *(load_for_command(uow, each) for each in case.split_with))
         return next(filter(is_live, linked), case).case_id
@@ -172,7 +173,7 @@ def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork)
         caller=row.caller or case.reporter_id,
         confidential=row.confidential or case.confidential,
     )
-    return handlers.report(tickets.build_report(second, now=uow.now), uow).case_id
+    return report(tickets.build_report(second, now=uow.now), uow).case_id
 
 
 def _takes_additions(case: Case) -> bool:

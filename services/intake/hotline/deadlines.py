@@ -16,13 +16,13 @@ from chassis.data.sql import inline
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from contracts.intake.events import CaseCityDeadlineChanged, CaseCityReminded, CaseEvent
-from services.intake.case.advancing import Outcome, Values, build_event
-from services.intake.case.case import Case
-from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_OPEN, NEXT_DUE_AT
-from services.intake.case.models import cases, waits
-from services.intake.case.persistence import save
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import By
+from services.intake.case.lifecycle.advancing import Outcome, Values, build_event
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_OPEN, NEXT_DUE_AT
+from services.intake.case.model.states import By
+from services.intake.case.model.tables import cases, waits
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import save
 
 _BATCH_SIZE = 100
 # A ticket waits until it is replied to, or until the case closes. If a resident then reopens the case, the

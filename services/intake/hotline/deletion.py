@@ -9,7 +9,6 @@ from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.erasure import DeletedPerson, Wording
 from contracts.intake.views.hotline import HistoricalCase
 from services.blackout import black_out
-from services.intake.case.search.terms import list_index_keys, normalise
 from services.intake.deleted_persons import (
     MAX_MENTIONS,
     add_stated_wording,
@@ -18,6 +17,7 @@ from services.intake.deleted_persons import (
 )
 from services.intake.hotline import history
 from services.intake.hotline.questions import Questions
+from services.intake.search.terms import list_index_keys, normalise
 
 _QUESTIONS = """
 WHERE caller = ANY(%(accounts)s::uuid[]) OR replace(words, ' ', '') LIKE ANY(%(patterns)s::text[])

@@ -14,6 +14,7 @@ from chassis.features import (
     kept,
 )
 from services.blackout import CASE_ID, TextTable
+from services.intake.case.hooks import EXTEND_VIEW
 from services.intake.hooks import CASE_TEXTS, DELETE_HASHES, ERASE_MENTIONS
 from services.intake.hotline import (
     changes,
@@ -33,6 +34,7 @@ from services.intake.hotline import (
     todos,
 )
 from services.intake.hotline.importing import queries as import_queries
+from services.intake.hotline.case_view import add_tickets
 
 # The reply to a merged ticket quotes the result of its main case.
 _OF_CASE = sa.or_(sa.column("case_id") == CASE_ID, sa.column("handled_as") == CASE_ID)
@@ -77,6 +79,7 @@ HOTLINE = Feature(
         impersonal("city_ticket", "column_mapping", "ticket_link"),
     ),
     hooks=(
+        EXTEND_VIEW.attach(add_tickets),
         CASE_TEXTS.attach(TextTable("ticket_reply", "sequence", ("text",), _OF_CASE)),
         ERASE_MENTIONS.attach(deletion.erase_in_questions, deletion.erase_in_history),
         DELETE_HASHES.attach(

@@ -29,11 +29,11 @@ from contracts.intake.views.hotline import (
 )
 from contracts.procedures import PROCEDURES, Procedure
 from contracts.vocabulary import Role
-from services.intake.case.authority import get_location_visibility, get_visibility, keep_reading_roles
-from services.intake.case.search.terms import list_index_keys, normalise, parse_search
+from services.intake.case.access.authority import get_location_visibility, get_visibility, keep_reading_roles
 from services.intake.hotline.private_subjects import PRIVATE_SUBJECT
 from services.intake.reference.meanings import FIRST_MEANING, index_meanings
 from services.intake.reference.repository import CategoryStore
+from services.intake.search.terms import list_index_keys, normalise, parse_search
 
 MAX_RESULTS = 50
 metadata = sa.MetaData()

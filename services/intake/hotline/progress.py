@@ -9,10 +9,10 @@ from chassis.refusal import Forbidden
 from contracts.intake.hotline_queries import FindProgress
 from contracts.intake.views.hotline import FoundProgress, ProgressOfCase
 from contracts.vocabulary import Role
-from services.intake.case import reads
-from services.intake.case.case import Case
-from services.intake.case.repository import CaseStore, WaitStore
-from services.intake.case.time_limits import get_current_deadline
+from services.intake.case.lifecycle.time_limits import get_current_deadline
+from services.intake.case.model.case import Case
+from services.intake.case.store import reads
+from services.intake.case.store.repository import CaseStore, WaitStore
 
 _NUMBERED = "WHERE number = %(number)s"
 

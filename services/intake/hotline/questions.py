@@ -32,16 +32,16 @@ from contracts.intake.views.hotline import (
     QuestionReceipt,
 )
 from contracts.vocabulary import Role
-from services.intake.case import handlers
-from services.intake.case.authority import COMMUNITY
-from services.intake.case.errors import PhoneWithheld, ReporterUnknown
-from services.intake.case.search.terms import list_pairs, normalise, parse_search
-from services.intake.case.validation import clean_text
-from services.intake.danger.recogniser import Recogniser
-from services.intake.danger.repository import get_recogniser, load_recogniser
+from services.intake.case.access.authority import COMMUNITY
+from services.intake.case.handlers import loop as handlers
+from services.intake.case.model.errors import PhoneWithheld, ReporterUnknown
+from services.intake.case.model.validation import clean_text
 from services.intake.hotline.private_subjects import has_private_subject
+from services.intake.recognition.recogniser import Recogniser
+from services.intake.recognition.repository import get_recogniser, load_recogniser
 from services.intake.reference.repository import list_grids
 from services.intake.reply.repository import load_replies
+from services.intake.search.terms import list_pairs, normalise, parse_search
 
 MAX_QUESTIONS, MAX_ANSWERS = 50, 5
 # An answer is offered if it has this share of the question's pairs of characters, or this many of them.

@@ -16,13 +16,13 @@ from contracts.intake.commands.hotline import ConfirmReplies
 from contracts.intake.views.ticket_replies import ReplyReceipts
 from contracts.todos import TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.authority import get_visibility
+from services.intake.case.access.authority import get_visibility
 from services.intake.case.lists.desks import build_listing
 from services.intake.case.lists.filters import Filters
-from services.intake.case.models import cases
-from services.intake.case.states import State
-from services.intake.case.todos import select_cases
-from services.intake.case.validation import clean_text
+from services.intake.case.model.states import State
+from services.intake.case.model.tables import cases
+from services.intake.case.model.validation import clean_text
+from services.intake.case.queries.todos import select_cases
 from services.intake.hotline.reply_repository import Replies, Reply, load_records, replies, select_standings
 from services.intake.hotline.tickets import UNFINISHED, Tickets, build_views, tickets
 

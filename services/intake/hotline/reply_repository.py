@@ -14,9 +14,9 @@ from chassis.data.sql import Condition, equals_any, inline, is_one_of
 from chassis.data.table_store import TableJournal
 from contracts.intake.views.hotline import WITH_RESULT, TicketCase
 from contracts.intake.views.ticket_replies import ConfirmedReply, ReplyRecord
-from services.intake.case.lists.expressions import IS_CONFIDENTIAL
-from services.intake.case.models import cases, timeline
-from services.intake.case.states import Step
+from services.intake.case.model.expressions import IS_CONFIDENTIAL
+from services.intake.case.model.states import Step
+from services.intake.case.model.tables import cases, timeline
 from services.intake.hotline.tickets import tickets
 
 metadata = sa.MetaData()

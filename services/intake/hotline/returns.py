@@ -14,15 +14,15 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.hotline import ReturnReceipt
 from contracts.intake.views.ticket_returns import ReturnOutcome
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case import remits
-from services.intake.case.advancing import Actor
-from services.intake.case.case import Case
-from services.intake.case.confidentiality_handlers import wrap_with_secrecy_check
-from services.intake.case.correction_handlers import leave_master
-from services.intake.case.persistence import get_current_grid, load_for_command, save, take_case_number
-from services.intake.case.states import By
+from services.intake.case.handlers import remits
+from services.intake.case.handlers.confidentiality import wrap_with_secrecy_check
+from services.intake.case.handlers.corrections import leave_master
+from services.intake.case.lifecycle.advancing import Actor
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By
+from services.intake.case.model.validation import clean_text
 from services.intake.case.steps import corrections, restoring, return_visit, splitting
-from services.intake.case.validation import clean_text
+from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
 from services.intake.hotline.deadlines import advance_deadline
 from services.intake.hotline.reply_repository import replies
 from services.intake.hotline.tickets import Link, Links, Return, Ticket, Tickets, build_standing, load_ticket

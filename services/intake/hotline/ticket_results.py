@@ -18,13 +18,13 @@ from contracts.intake.views.cases import TimelineEntry
 from contracts.intake.views.hotline import TicketResults, TicketWithdrawal, normalise_ticket_number
 from contracts.intake.views.ticket_replies import MAX_REPLIES_AT_ONCE
 from contracts.vocabulary import Role
-from services.intake.case import reads
-from services.intake.case.advancing import Entry
-from services.intake.case.disclosure import find_disclosure
-from services.intake.case.models import cases, timeline
-from services.intake.case.repository import Timeline
-from services.intake.case.states import State, Step
-from services.intake.case.views import build_timeline_view
+from services.intake.case.access.disclosure import find_disclosure
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.model.states import State, Step
+from services.intake.case.model.tables import cases, timeline
+from services.intake.case.queries.views import build_timeline_view
+from services.intake.case.store import reads
+from services.intake.case.store.repository import Timeline
 from services.intake.hotline.replies import select_waiting
 from services.intake.hotline.reply_repository import load_records
 from services.intake.hotline.tickets import Tickets, build_views, check_reader, tickets

@@ -34,18 +34,24 @@ from contracts.intake.views.hotline import (
 from contracts.intake.views.ticket_returns import ReturnOutcome, ReturnStanding
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
-from services.intake.case import handlers, reads
-from services.intake.case.absences import get_reporter_to_contact
-from services.intake.case.authority import get_visibility
-from services.intake.case.case import Case
-from services.intake.case.confidentiality_handlers import mark_for_caller
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, find_disclosure, hide_unreadable
-from services.intake.case.errors import PhoneWithheld
-from services.intake.case.persistence import load_for_command
-from services.intake.case.remedies import result_stands
-from services.intake.case.states import STILL_OPEN, State
+from services.intake.case.access.authority import get_visibility
+from services.intake.case.access.disclosure import (
+    OF_OTHER_RESIDENTS,
+    Access,
+    find_disclosure,
+    hide_unreadable,
+)
+from services.intake.case.handlers.confidentiality import mark_for_caller
+from services.intake.case.handlers.loop import report
+from services.intake.case.lifecycle.procedure_guards import result_stands
+from services.intake.case.model.absence import get_reporter_to_contact
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import PhoneWithheld
+from services.intake.case.model.states import STILL_OPEN, State
+from services.intake.case.model.validation import clean_text
 from services.intake.case.steps.later_danger import is_live
-from services.intake.case.validation import clean_text
+from services.intake.case.store import reads
+from services.intake.case.store.saving import load_for_command
 from services.intake.hotline.deadlines import advance_deadline
 
 metadata = sa.MetaData()
@@ -150,7 +156,7 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
     key, store = normalise_ticket_number(clean_text(command.ticket, "ticket")), uow.store(Tickets)
     if (known := store.get(key)) is not None and not _renumber(known, command, store):
         return TicketReceipt(case_id=known.case_id, new=False)
-    receipt = handlers.report(build_report(command, now=uow.now), uow)
+    receipt = report(build_report(command, now=uow.now), uow)
     attach(command, command.case_id, uow)
     return TicketReceipt(case_id=command.case_id, new=True, danger=receipt.danger is True)
 

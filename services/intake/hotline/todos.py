@@ -5,18 +5,16 @@ from datetime import timedelta
 
 import sqlalchemy as sa
 
-from chassis.data.sql import (
-    Query,
-)
+from chassis.data.sql import Query
 from chassis.features import SelectedTodos
 from chassis.principal import Principal
 from contracts.todos import TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.authority import get_visibility
+from services.intake.case.access.authority import get_visibility
 from services.intake.case.lists.desks import build_listing
 from services.intake.case.lists.filters import Filters
-from services.intake.case.models import cases
-from services.intake.case.todos import select_cases
+from services.intake.case.model.tables import cases
+from services.intake.case.queries.todos import select_cases
 from services.intake.hotline.replies import select_replied
 from services.intake.hotline.tickets import UNFINISHED, tickets
 from services.todos import NOW

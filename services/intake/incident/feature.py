@@ -4,12 +4,17 @@ import sqlalchemy as sa
 
 from chassis.features import AfterChanges, Feature, NoOpenMatters, WhenDue, erased, kept
 from services.blackout import CASE_ID, TextTable
+from services.intake.case.hooks import AFTER_REPORT, AFTER_SAVE, EXTEND_LIST, JOIN_REPORT, TAKE_OVER
 from services.intake.hooks import CASE_TEXTS
 from services.intake.incident import reminders, todos
 from services.intake.incident.answers import handlers as answer_handlers
+from services.intake.incident.answers.answering import take_as_answer
+from services.intake.incident.answers.queries import add_answers
+from services.intake.incident.joining import attaching
 from services.intake.incident.joining import handlers as joining_handlers
 from services.intake.incident.needs import handlers as need_handlers
 from services.intake.incident.needs import queries as need_queries
+from services.intake.incident.needs import raising
 from services.intake.incident.overview import handlers as overview_handlers
 from services.intake.incident.running import handlers as running_handlers
 from services.intake.incident.running.proposals import propose_all
@@ -42,6 +47,11 @@ INCIDENTS = Feature(
     ),
     tables=(erased("incident", "incident_log", "shared_result", "help_request"), kept("merged_answer")),
     hooks=(
+        JOIN_REPORT.attach(attaching.join_by_rule),
+        TAKE_OVER.attach(attaching.merge, take_as_answer),
+        AFTER_REPORT.attach(raising.note_yes),
+        AFTER_SAVE.attach(raising.note_need),
+        EXTEND_LIST.attach(add_answers),
         CASE_TEXTS.attach(
             TextTable("shared_result", "cycle", ("text",), sa.column("main_id") == CASE_ID),
             TextTable("help_request", "case_id", ("decisions",)),

@@ -12,7 +12,7 @@ from contracts.intake.views.incidents import (
     IncidentUpdate,
     PublicIncident,
 )
-from services.intake.case.joining.targets import JoinTarget
+from services.intake.incident.targets import JoinTarget
 
 _WITHOUT_ESTIMATE = timedelta(hours=2)
 

@@ -3,7 +3,7 @@
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP, UUID
 
-from services.intake.case.models import metadata
+from services.intake.case.model.tables import metadata
 
 _TIME = TIMESTAMP(timezone=True)
 
@@ -50,4 +50,13 @@ incident_log = sa.Table(
     sa.Column("department", sa.Text),
     sa.Column("restored", JSONB, nullable=False, server_default="[]"),
     sa.Column("resumed", JSONB, nullable=False, server_default="[]"),
+)
+shared_result = sa.Table(
+    "shared_result",
+    metadata,
+    sa.Column("main_id", UUID, primary_key=True),
+    sa.Column("cycle", sa.Integer, primary_key=True),
+    sa.Column("text", sa.Text, nullable=False),
+    sa.Column("at", _TIME, nullable=False),
+    sa.Column("actor", UUID),
 )

@@ -6,26 +6,21 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data.sql import (
-    Query,
-    inline,
-    json_at,
-)
+from chassis.data.sql import Query, inline, json_at
 from chassis.features import ListedTodos, SelectedTodos
 from chassis.principal import Principal
 from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.authority import get_visibility
-from services.intake.case.guards import REOPENING_PERIOD
+from services.intake.case.access.authority import get_visibility
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
 from services.intake.case.lists.conditions import is_read_by
 from services.intake.case.lists.desks import build_listing
-from services.intake.case.lists.expressions import IS_WITHHELD
 from services.intake.case.lists.filters import Filters
-from services.intake.case.models import cases
-from services.intake.case.outcome.models import merged_answer
-from services.intake.case.outcome.repository import UNANSWERED
-from services.intake.case.todos import select_cases
+from services.intake.case.model.expressions import IS_WITHHELD
+from services.intake.case.model.tables import cases, merged_answer
+from services.intake.case.queries.todos import select_cases
 from services.intake.incident.answers.queries import HAS_CALLER, may_call
+from services.intake.incident.answers.repository import UNANSWERED
 from services.intake.incident.waits import LIMITS, Wait, list_waits
 from services.todos import NOW, build_todo
 

@@ -10,11 +10,11 @@ from sqlalchemy import Connection
 from chassis.data.sql import equals_any
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState
 from contracts.todos import TodoKind
-from services.intake.case.case import Case
-from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.outcome.repository import find_waiting_objections
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import UNRESOLVED
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import UNRESOLVED
+from services.intake.case.store.repository import CaseStore
+from services.intake.incident.answers.repository import find_waiting_objections
 from services.intake.incident.incident import Incident
 from services.intake.incident.models import incident_log
 from services.intake.incident.repository import IncidentStore

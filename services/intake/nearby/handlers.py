@@ -11,11 +11,11 @@ from contracts.intake.commands import nearby as commands
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.nearby import PublicCategoriesReceipt
 from contracts.vocabulary import Role
-from services.intake.case.errors import NeverPublic
-from services.intake.case.persistence import load_for_command, save
-from services.intake.case.repository import CaseStore, SupporterStore, WaitStore
+from services.intake.case.model.errors import NeverPublic
 from services.intake.case.steps import publicity, urging
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase
+from services.intake.case.store.repository import CaseStore, SupporterStore, WaitStore
+from services.intake.case.store.saving import load_for_command, save
 from services.intake.reference.meanings import index_meanings
 from services.intake.reference.public_categories import (
     PublicList,

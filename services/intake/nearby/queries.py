@@ -22,25 +22,22 @@ from contracts.intake.queries import (
 )
 from contracts.intake.views.nearby import MatterFollowing, PublicCategories, PublicMatter, PublicMatters
 from contracts.vocabulary import Evidence
-from services.intake.case import models, reads
-from services.intake.case.case import Case
-from services.intake.case.lists.expressions import IS_OPEN, MEANING, has_flag
-from services.intake.case.outcome.households import count_households
-from services.intake.case.repository import CaseStore, WaitStore
+from services.intake.case.lifecycle.time_limits import Wait
+from services.intake.case.model import tables
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_OPEN, MEANING, has_flag
 from services.intake.case.steps import urging
 from services.intake.case.steps.publicity import PUBLIC_STATES, has_public_category, is_public
-from services.intake.case.time_limits import Wait
+from services.intake.case.store import reads
+from services.intake.case.store.merged import count_households
+from services.intake.case.store.repository import CaseStore, WaitStore
 from services.intake.reference.meanings import has_meaning, list_meaning_keys
-from services.intake.reference.public_categories import (
-    list_eligible,
-    load_latest_list,
-    load_public_meanings,
-)
+from services.intake.reference.public_categories import list_eligible, load_latest_list, load_public_meanings
 
 MAX_OPEN, MAX_CLOSED = 300, 50
 CLOSED_SHOWN_FOR = timedelta(days=30)
 
-c = models.cases.c
+c = tables.cases.c
 _LISTED = CaseStore.select().where(
     equals_any(c.category, "categories"),
     has_meaning(c.category, MEANING, "meanings"),

@@ -6,8 +6,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.views.notes import NoteReceipt
-from services.intake.case.persistence import load_for_command
-from services.intake.case.repository import CaseStore
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import load_for_command
 from services.intake.note import note
 from services.intake.note.repository import NoteJournal
 

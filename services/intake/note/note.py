@@ -10,10 +10,10 @@ from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.events import CaseEvent, CaseHandedOver
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case.advancing import build_event
-from services.intake.case.authority import is_staff_for
-from services.intake.case.case import Case
-from services.intake.case.validation import clean_text
+from services.intake.case.access.authority import is_staff_for
+from services.intake.case.lifecycle.advancing import build_event
+from services.intake.case.model.case import Case
+from services.intake.case.model.validation import clean_text
 
 
 class Note(msgspec.Struct, frozen=True, kw_only=True):

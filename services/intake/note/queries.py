@@ -13,13 +13,13 @@ from contracts.intake.queries import ListEarlierCases, ListNotes
 from contracts.intake.views import notes as views
 from contracts.limits import EXCERPT_CHARACTERS
 from services.distance import compute_bounding_box
-from services.intake.case import reads
-from services.intake.case.authority import is_staff_for
-from services.intake.case.case import Case
-from services.intake.case.disclosure import may_read
-from services.intake.case.permissions import find_role
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import Step
+from services.intake.case.access.authority import is_staff_for
+from services.intake.case.access.disclosure import may_read
+from services.intake.case.lifecycle.permissions import find_role
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import Step
+from services.intake.case.store import reads
+from services.intake.case.store.repository import CaseStore
 from services.intake.note.repository import load_notes
 
 MAX_EARLIER_CASES = 5

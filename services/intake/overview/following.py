@@ -4,9 +4,8 @@ import sqlalchemy as sa
 
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.case.states import State
-from services.intake.case.time_limits import DUE_BY_DEPARTMENT
-from services.intake.case.timeline_feed import TimelineReader, Window, list_changed_case_ids
+from services.intake.case.model.states import DUE_BY_DEPARTMENT, State
+from services.intake.case.store.timeline_feed import TimelineReader, Window, list_changed_case_ids
 from services.intake.overview.models import cursor
 
 _BATCH_SIZE = 5_000

@@ -13,15 +13,9 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.intake.queries import GetOverview
-from contracts.intake.views.figures import (
-    GroupCount,
-    Overview,
-    PeriodCount,
-    RankedGroup,
-    StepCount,
-)
-from services.intake.case.authority import get_visibility
-from services.intake.case.states import SIX_STEPS, State
+from contracts.intake.views.figures import GroupCount, Overview, PeriodCount, RankedGroup, StepCount
+from services.intake.case.access.authority import get_visibility
+from services.intake.case.model.states import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
 from services.intake.figures.formulas import OVERDUE, Figure, compute_ratio, rank_groups
 from services.intake.figures.projection import project_all

@@ -10,9 +10,9 @@ from sqlalchemy import Connection
 from chassis.data.sql import Condition, Query, equals_any, fetch_values, inline, text_at
 from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import Movement
-from services.intake.case import models
 from services.intake.case.lists.conditions import is_shown_to
-from services.intake.case.lists.expressions import (
+from services.intake.case.model import tables
+from services.intake.case.model.expressions import (
     DANGER_RANK,
     IS_DENIED_DANGER,
     IS_HIDDEN,
@@ -21,7 +21,7 @@ from services.intake.case.lists.expressions import (
     IS_WITHHELD,
     MEANING,
 )
-from services.intake.case.states import SIX_STEPS, UNRESOLVED, State, Step
+from services.intake.case.model.states import SIX_STEPS, UNRESOLVED, State, Step
 from services.intake.figures import models as figures
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 from services.intake.overview.models import current
@@ -32,13 +32,13 @@ _ARCHIVED = sa.text("""
 SELECT coalesce((SELECT max(size) FROM archive_head), 0)
     + (SELECT count(*) FROM case_seal WHERE log_index IS NULL)
 """)
-c = models.cases.c
+c = tables.cases.c
 _ENTRIES = (
-    sa.select(models.timeline).order_by(models.timeline.c.txid.desc()).limit(sa.bindparam("read")).subquery()
+    sa.select(tables.timeline).order_by(tables.timeline.c.txid.desc()).limit(sa.bindparam("read")).subquery()
 )
 _LATEST = (
     sa.select(c.case_id, _ENTRIES.c.at, _ENTRIES.c.state, c.category, c.community, MEANING.label("meaning"))
-    .join_from(_ENTRIES, models.cases, c.case_id == _ENTRIES.c.case_id)
+    .join_from(_ENTRIES, tables.cases, c.case_id == _ENTRIES.c.case_id)
     .where(equals_any(_ENTRIES.c.step, "steps"), ~_ENTRIES.c.late, ~IS_HIDDEN)
     .order_by(_ENTRIES.c.txid.desc(), _ENTRIES.c.position.desc())
 )

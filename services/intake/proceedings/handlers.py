@@ -18,21 +18,23 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.proceedings import CaseProceeding, ProceedingView
 from contracts.procedures import STAFF, Finding, Procedure
 from contracts.vocabulary import Role
-from services.intake.case import other_parties, reads, recusal
-from services.intake.case.absence.disclosure import list_visible_absences
-from services.intake.case.actions import list_procedure_actions
-from services.intake.case.case import Case
-from services.intake.case.disclosure import Access, Disclosure
-from services.intake.case.later_word_handlers import save_objection
-from services.intake.case.permissions import is_lead
-from services.intake.case.persistence import load_for_command, save
-from services.intake.case.queries import load_visible
-from services.intake.case.records import get_mediation, get_record
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import SIX_STEPS, State
+from services.intake.case.access.disclosure import Access, Disclosure
+from services.intake.case.handlers.later_words import save_objection
+from services.intake.case.lifecycle import procedure_guards
+from services.intake.case.lifecycle.actions import list_procedure_actions
+from services.intake.case.lifecycle.permissions import is_lead
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_mediation, get_record
+from services.intake.case.model.states import SIX_STEPS, State
+from services.intake.case.queries.cases import load_visible
+from services.intake.case.store import reads
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import load_for_command, save
+from services.intake.changes.disclosure import list_visible_absences
 from services.intake.proceedings.application import rules as application
 from services.intake.proceedings.common import absences, conclusion
 from services.intake.proceedings.common.loading import load_for_caller
+from services.intake.proceedings.mediation import other_parties
 from services.intake.proceedings.mediation import rules as mediation
 from services.intake.proceedings.mediation.handlers import report_violence
 from services.intake.proceedings.petition import rules as petition
@@ -44,7 +46,7 @@ def conclude(command: ConcludeCase, uow: UnitOfWork) -> CaseReceipt:
     """作出结论: record a conclusion that the case's procedure allows."""
     case = load_for_caller(uow, command.case_id)
     outcome = conclusion.conclude(case, command, uow.principal, now=uow.now)
-    recusal.check_reviewers(case, [case.lead])
+    procedure_guards.check_reviewers(case, [case.lead])
     absences.check_conclusion(case, command, list_visible_absences(uow.connection, case, uow.principal))
     if command.finding is not Finding.DISCONTINUED:
         _RULES[case.procedure].check_conclusion(case, command)

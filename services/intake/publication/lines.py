@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from contracts.intake.views import figures as views
 from services.intake.archive.log import format_time
-from services.intake.case.advancing import Entry
-from services.intake.case.states import Step
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.model.states import Step
 from services.intake.figures.cohorts import CountedAs
 
 Line = dict[str, object]

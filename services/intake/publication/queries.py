@@ -10,8 +10,8 @@ from chassis.processing.queries import answer_anyone
 from contracts.categories import Flag
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PublishedCase, PublishedCases
-from services.intake.case.lists.expressions import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD, MEANING, has_flag
-from services.intake.case.models import cases
+from services.intake.case.model.expressions import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD, MEANING, has_flag
+from services.intake.case.model.tables import cases
 from services.intake.reference.meanings import FIRST_MEANING, has_meaning, list_meaning_keys
 from services.intake.reference.public_categories import load_public_meanings
 

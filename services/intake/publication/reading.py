@@ -13,9 +13,9 @@ from chassis.data.sql import text_at
 from chassis.local_time import SHANGHAI
 from contracts.procedures import Procedure
 from services.intake.archive.log import format_time
-from services.intake.case import models
-from services.intake.case.advancing import Entry
-from services.intake.case.lists.expressions import HIDES_PLACE, IS_COMPLAINT
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.model import tables
+from services.intake.case.model.expressions import HIDES_PLACE, IS_COMPLAINT
 from services.intake.figures import models as figures
 from services.intake.figures.cohorts import CountedAs
 from services.intake.figures.reads import Period
@@ -24,31 +24,31 @@ from services.intake.figures.tally import NO_PLACE, Tally
 from services.intake.publication.lines import Line, Origin, build_case_lines
 from services.intake.reference.repository import CategoryStore
 
-c, _ENTRY, _SEAL, _FIGURE = models.cases.c, models.timeline.c, models.seals.c, figures.cases.c
+c, _ENTRY, _SEAL, _FIGURE = tables.cases.c, tables.timeline.c, tables.seals.c, figures.cases.c
 _IN_PERIOD = sa.and_(c.reported_at >= sa.bindparam("begin"), c.reported_at < sa.bindparam("end"))
 _COUNTED_AS = text_at(_FIGURE.tally, "counted_as")
 _LIVES = (
     sa.select(c.number, c.community, c.grid, c.reporter_id.is_(None), IS_COMPLAINT, HIDES_PLACE)
     .add_columns(c.category, _FIGURE.category, _COUNTED_AS)
     .add_columns(*(_ENTRY[name] for name in Entry.__struct_fields__))
-    .join_from(models.cases, models.timeline, _ENTRY.case_id == c.case_id)
+    .join_from(tables.cases, tables.timeline, _ENTRY.case_id == c.case_id)
     .join(figures.cases, _FIGURE.case_id == c.case_id)
     .where(_IN_PERIOD)
     .order_by(c.number, _ENTRY.position)
 )
 _UNPLACED = (
     sa.select(sa.cast(_FIGURE.tally, sa.Text))
-    .join_from(models.cases, figures.cases, _FIGURE.case_id == c.case_id)
+    .join_from(tables.cases, figures.cases, _FIGURE.case_id == c.case_id)
     .where(_IN_PERIOD, HIDES_PLACE)
 )
 _BEHIND = (
     sa.select(sa.func.count())
-    .outerjoin_from(models.cases, figures.cases, _FIGURE.case_id == c.case_id)
+    .outerjoin_from(tables.cases, figures.cases, _FIGURE.case_id == c.case_id)
     .where(_IN_PERIOD, sa.cast(text_at(_FIGURE.tally, "position"), sa.Integer).is_distinct_from(c.version))
 )
 _SEALS = (
     sa.select(c.case_id, c.number, _SEAL.sealed_at, _SEAL.commitments, _SEAL.seal)
-    .join_from(models.cases, models.seals, _SEAL.case_id == c.case_id)
+    .join_from(tables.cases, tables.seals, _SEAL.case_id == c.case_id)
     .where(_IN_PERIOD, _SEAL.log_index.is_not(None))
     .order_by(_SEAL.log_index)
 )

@@ -7,10 +7,10 @@ from chassis.processing.queries import answer
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
 from contracts.intake.views.recurring import ProblemCase, RecurringProblem, RecurringProblems
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case.authority import may_see_location
-from services.intake.case.case import Case
-from services.intake.case.disclosure import may_read
-from services.intake.case.repository import CaseStore
+from services.intake.case.access.authority import may_see_location
+from services.intake.case.access.disclosure import may_read
+from services.intake.case.model.case import Case
+from services.intake.case.store.repository import CaseStore
 from services.intake.recurring import course, reads
 from services.intake.recurring.repository import Problems, load_stored_marker
 

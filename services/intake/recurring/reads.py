@@ -22,10 +22,10 @@ from contracts.intake.recurring_queries import ListRecurringProblems
 from contracts.intake.views.recurring import ProblemSummary
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import Procedure
-from services.intake.case.authority import get_visibility, keep_reading_roles
-from services.intake.case.lists.expressions import PROCEDURE
-from services.intake.case.models import cases
-from services.intake.case.time_limits import compute_conference_due
+from services.intake.case.access.authority import get_visibility, keep_reading_roles
+from services.intake.case.lifecycle.time_limits import compute_conference_due
+from services.intake.case.model.expressions import PROCEDURE
+from services.intake.case.model.tables import cases
 from services.intake.recurring.problem import MIN_CASES, PERIOD
 from services.intake.recurring.repository import ELIGIBLE, IS_CENTRE, load_eligibility_params, problems
 

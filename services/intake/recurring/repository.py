@@ -17,9 +17,9 @@ from chassis.data.sql import Query, has_key, inline, is_one_of, text_at
 from chassis.data.table_store import TableStore
 from chassis.data.timeouts import allow_scans
 from contracts.categories import Flag
-from services.intake.case.lists.expressions import IS_CONFIDENTIAL, has_flag
-from services.intake.case.models import cases
-from services.intake.case.states import By, State
+from services.intake.case.model.expressions import IS_CONFIDENTIAL, has_flag
+from services.intake.case.model.states import By, State
+from services.intake.case.model.tables import cases
 from services.intake.recurring.problem import Problem
 from services.intake.reference.meanings import has_meaning, index_meanings, list_meaning_keys
 from services.intake.reference.repository import CategoryStore

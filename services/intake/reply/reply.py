@@ -10,7 +10,7 @@ from chassis.refusal import Conflict, Forbidden, Invalid, NotFound
 from contracts.intake.commands.notes import WriteReply
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Role
-from services.intake.case.validation import clean_text
+from services.intake.case.model.validation import clean_text
 
 
 class Reply(msgspec.Struct, frozen=True, kw_only=True):

@@ -17,28 +17,23 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
 from contracts.intake.table import GetTablePage, ListExportedCases, TableFilters
-from contracts.intake.views.table import (
-    EXPORT_BATCH_SIZE,
-    ExportedCase,
-    ExportedCases,
-    TablePage,
-    TableRow,
-)
+from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCase, ExportedCases, TablePage, TableRow
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case import models, reads
-from services.intake.case.case import Case, copy_fields
-from services.intake.case.disclosure import (
+from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
     find_department_disclosure,
     find_disclosure,
     hide_unreadable,
 )
-from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_OPEN
+from services.intake.case.lifecycle.time_limits import CurrentDeadline, get_current_deadline
 from services.intake.case.lists.related import add_matches, find_related_cases, read_meaning
-from services.intake.case.queries import MAX_PAGE_SIZE
-from services.intake.case.repository import WaitStore
-from services.intake.case.states import SIX_STEPS
-from services.intake.case.time_limits import CurrentDeadline, get_current_deadline
+from services.intake.case.model import tables as models
+from services.intake.case.model.case import Case, copy_fields
+from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_OPEN
+from services.intake.case.model.states import SIX_STEPS
+from services.intake.case.queries.cases import MAX_PAGE_SIZE
+from services.intake.case.store import reads
+from services.intake.case.store.repository import WaitStore
 from services.intake.reference.meanings import FIRST_MEANING
 from services.intake.reference.repository import CategoryStore, load_own_numbers
 from services.intake.reference.values import Category

@@ -14,16 +14,17 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import GetWorkload, ListCases
 from contracts.intake.table import TableFilters
 from contracts.intake.views.cases import PageOrder
-from services.intake.case.authority import Visibility, get_location_visibility, get_visibility
-from services.intake.case.lists import conditions, workload
+from services.intake.case.access.authority import Visibility, get_location_visibility, get_visibility
+from services.intake.case.lists import conditions
 from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_DUE_BY_DEPARTMENT, IS_OPEN, NEXT_DUE_AT
 from services.intake.case.lists.filters import parse_filters
 from services.intake.case.lists.related import Scope
 from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_words, has_search_keys
-from services.intake.case.models import cases, waits, words
-from services.intake.case.states import SIX_STEPS
+from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_DUE_BY_DEPARTMENT, IS_OPEN, NEXT_DUE_AT
+from services.intake.case.model.states import SIX_STEPS
+from services.intake.case.model.tables import cases, waits, words
+from services.intake.case.queries import workload
 from services.intake.figures import models as figures
 from services.intake.figures.queries import build_figure_condition
 

@@ -10,12 +10,12 @@ from chassis.processing.queries import answer_system
 from contracts.intake.transcript_queries import ClaimRecording, SaveTranscript
 from contracts.intake.views.transcripts import RecordingOfCase
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case import validation
-from services.intake.case.persistence import load_for_command, save
-from services.intake.case.repository import CaseStore
-from services.intake.case.speech.queue import jobs
-from services.intake.case.steps.transcripts import add_transcript, needs_transcript
-from services.intake.danger.repository import get_recogniser
+from services.intake.case.model import validation
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import load_for_command, save
+from services.intake.recognition.repository import get_recogniser
+from services.intake.transcription.queue import jobs
+from services.intake.transcription.steps import add_transcript, needs_transcript
 
 # The pause begins when an attempt does, so a gateway that dies in the middle of one has nothing to report.
 PAUSES = tuple(timedelta(seconds=each) for each in (15, 60, 180, 600, 1800))

@@ -21,29 +21,30 @@ from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
 from contracts.procedures import Procedure
 from services.danger_order import DangerRank, rank_danger
-from services.intake.case import models, reads
-from services.intake.case.authority import get_location_visibility, get_visibility
-from services.intake.case.case import Case, CaseId, copy_fields
-from services.intake.case.disclosure import Disclosure, hide_unreadable
-from services.intake.case.lifecycle import roles_of
+from services.intake.case.access.authority import get_location_visibility, get_visibility
+from services.intake.case.access.disclosure import Disclosure, hide_unreadable
+from services.intake.case.access.posts import names_post
+from services.intake.case.lifecycle.table import roles_of
+from services.intake.case.lifecycle.time_limits import Wait, get_current_deadline
 from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.category_groups import expand_group
-from services.intake.case.lists.expressions import DANGER_RANK
 from services.intake.case.lists.filters import Cursor, parse_filters
-from services.intake.case.privacy.posts import names_post
-from services.intake.case.queries import MAX_PAGE_SIZE
-from services.intake.case.repository import WaitStore
-from services.intake.case.states import SIX_STEPS, State, Step
+from services.intake.case.model import tables
+from services.intake.case.model.case import Case, CaseId, copy_fields
+from services.intake.case.model.expressions import DANGER_RANK
+from services.intake.case.model.states import SIX_STEPS, State, Step
+from services.intake.case.queries.cases import MAX_PAGE_SIZE
+from services.intake.case.queries.views import build_excerpt, list_transcripts
 from services.intake.case.steps.local_leads import choose_lead
-from services.intake.case.time_limits import Wait, get_current_deadline
-from services.intake.case.views import build_excerpt, list_transcripts
+from services.intake.case.store import reads
+from services.intake.case.store.repository import WaitStore
 from services.intake.reference.repository import load_categories_with_leads
 from services.intake.suggestion.suggesting import MAX_SUGGESTIONS, Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import list_nearby_cases
 
-_BY_AGE = (DANGER_RANK, models.cases.c.reported_at, models.cases.c.case_id)
+_BY_AGE = (DANGER_RANK, tables.cases.c.reported_at, tables.cases.c.case_id)
 
 
 class TriageCursor(NamedTuple):
@@ -155,7 +156,7 @@ def _read_page_ids(
     if order is PageOrder.DUE:
         found = list_reads.read_page(connection, listing, behind=after, limit=query.limit + 1)
         return [line.summary.case_id for line in found]
-    waiting = list_reads.filter_cases(sa.select(models.cases.c.case_id), listing)
+    waiting = list_reads.filter_cases(sa.select(tables.cases.c.case_id), listing)
     if after is not None:
         rank, _, reported_at, case_id = conditions.build_cursor_key(after)
         waiting = waiting.where(sa.tuple_(*_BY_AGE) > sa.tuple_(rank, reported_at, case_id))

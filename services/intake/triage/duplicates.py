@@ -15,14 +15,14 @@ from contracts.intake.views.cases import SimilarCase
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import compute_bounding_box
-from services.intake.case.case import Case
-from services.intake.case.lists.expressions import ACCUSED_ROLE, IS_CONFIDENTIAL, IS_OPEN, MEANING
-from services.intake.case.models import cases
-from services.intake.case.search.similarity import LATELY, NEAR_M, DraftReport, Match, find_best_matches
-from services.intake.case.search.terms import list_pairs
-from services.intake.case.search.wording import TextComparer
-from services.intake.case.states import State
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import ACCUSED_ROLE, IS_CONFIDENTIAL, IS_OPEN, MEANING
+from services.intake.case.model.states import State
+from services.intake.case.model.tables import cases
 from services.intake.reference.meanings import FIRST_MEANING, Meanings, index_meanings
+from services.intake.search.similarity import LATELY, NEAR_M, DraftReport, Match, find_best_matches
+from services.intake.search.terms import list_pairs
+from services.intake.search.wording import TextComparer
 from services.intake.suggestion.suggesting import load_categories_in_force
 from services.intake.triage.rarity import load_district_rarity
 

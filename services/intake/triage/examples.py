@@ -7,7 +7,7 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.local_time import to_local_day
-from services.intake.case.states import By, State, Step
+from services.intake.case.model.states import By, State, Step
 from services.intake.reference.meanings import Meanings, index_meanings, list_meaning_keys
 from services.intake.suggestion.linear import READ_CHARACTERS
 from services.intake.suggestion.suggesting import build_samples, load_categories_in_force

@@ -1,6 +1,9 @@
 """The query for nearby open cases, which helps a reporter avoid a duplicate report."""
 
+from datetime import datetime
+
 import msgspec
+from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
@@ -11,24 +14,28 @@ from chassis.refusal import Forbidden
 from contracts.intake.queries import ListNearbyCases
 from contracts.intake.views.cases import NearbyCase, NearbyCases
 from contracts.vocabulary import Point, Role
-from services.intake.case import reads, validation
-from services.intake.case.case import Case
-from services.intake.case.disclosure import (
+from services.distance import compute_bounding_box
+from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
     Disclosure,
     find_disclosure,
     hide_unreadable,
     is_kept_from_session,
 )
-from services.intake.case.lifecycle import roles_of
-from services.intake.case.outcome.households import count_households
-from services.intake.case.reads import Support
-from services.intake.case.search.similarity import LATELY, DraftReport, Match, find_best_matches
-from services.intake.case.search.wording import Rarity, TextComparer
-from services.intake.case.states import Step
+from services.intake.case.lifecycle.guards import VISIBLE_KINDS
+from services.intake.case.lifecycle.table import roles_of
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import Step
+from services.intake.case.queries.views import build_excerpt
 from services.intake.case.steps.publicity import is_public
-from services.intake.case.views import build_excerpt
+from services.intake.case.store import reads
+from services.intake.case.store.merged import count_households
+from services.intake.case.store.reads import Support
+from services.intake.case.store.repository import CaseStore
 from services.intake.reference.public_categories import load_public_meanings
+from services.intake.search.similarity import LATELY, NEAR_M, DraftReport, Match, find_best_matches
+from services.intake.search.wording import Rarity, TextComparer
 from services.intake.suggestion.suggesting import get_suggester
 from services.intake.triage.duplicates import load_meanings
 
@@ -36,6 +43,14 @@ MAX_RESULTS = 5
 # A thousandth of a degree is about 100 m: distances from a few places would give away the reporter's door.
 _ROUGH_DIGITS = 3
 _MIN_SHARE = 0.2
+# Newest first along the index of open cases; the degrees are a square around the place.
+_NEARBY = """
+WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at > %(since)s
+AND (kind = ANY(%(kinds)s) OR %(of_any_kind)s) AND (
+    grid = %(grid)s
+    OR (longitude_deg BETWEEN %(west)s AND %(east)s AND latitude_deg BETWEEN %(south)s AND %(north)s)
+) ORDER BY reported_at DESC LIMIT 200
+"""
 
 
 def list_nearby_cases(database: Database, principal: Principal, query: ListNearbyCases) -> NearbyCases:
@@ -64,7 +79,7 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
         public = load_public_meanings(connection)
         cases = (
             _restrict_to_visible(each, principal)
-            for each in reads.list_open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
+            for each in list_open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
             if is_public(each, public) or find_disclosure(principal, each) is not None
             if not _is_unlisted(each) or each.is_reported_by(principal.account)
             if not is_kept_from_session(principal, each)
@@ -122,3 +137,27 @@ def _build_view(found: Match[Case], support: Support, households: int, principal
         grid=case.grid,
         state=case.state,
     )
+
+
+def list_open_near(
+    connection: Connection, sketch: DraftReport, *, since: datetime, of_any_kind: bool = False
+) -> list[Case]:
+    """Return the open cases in the grid or near the point of a draft report.
+
+    Only event and component cases are returned. With `of_any_kind`, other kinds and unclassified cases are
+    returned too.
+    """
+    west, east, south, north = (
+        (None,) * 4 if sketch.point is None else compute_bounding_box(sketch.point, NEAR_M)
+    )
+    params = {
+        "since": since,
+        "kinds": sorted(VISIBLE_KINDS),
+        "of_any_kind": of_any_kind,
+        "grid": sketch.grid,
+        "west": west,
+        "east": east,
+        "south": south,
+        "north": north,
+    }
+    return CaseStore.read(connection, _NEARBY, params)

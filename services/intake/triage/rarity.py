@@ -9,9 +9,9 @@ import sqlalchemy as sa
 from sqlalchemy import Connection, Engine
 
 from chassis.local_time import to_local_day
-from services.intake.case.lists.expressions import IS_CONFIDENTIAL
-from services.intake.case.models import cases
-from services.intake.case.search.wording import COMPARED_CHARACTERS, Rarity
+from services.intake.case.model.expressions import IS_CONFIDENTIAL
+from services.intake.case.model.tables import cases
+from services.intake.search.wording import COMPARED_CHARACTERS, Rarity
 
 _REPORTS = 1000
 # Fewer reports are counted again sooner: it costs less, and each new one changes more.

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from services.dispatch.work_order import lifecycle as orders
-from services.intake.case import lifecycle as cases
+from services.intake.case.lifecycle import table as cases
 from tests.e2e import walks_cases, walks_incidents, walks_orders, walks_tickets, walks_time
 from tests.e2e.walking import WALKS, Row, Trail, Walk
 from tests.support import clock

@@ -3,7 +3,7 @@
 import pytest
 
 from contracts.changes import Change
-from services.intake.case.approvals import publish_approvals
+from services.intake.proceedings.application.approvals import publish_approvals
 from tests.integration.changes.probes.cases import PAPERS, list_told
 from tests.integration.changes.test_cases import APPROVAL, BUREAU, FAR_CLERK, die, refusal_of
 from tests.integration.changes.world import CLERK, DISPATCHER, FAR_GRID, NEXT_GRID, WORKER

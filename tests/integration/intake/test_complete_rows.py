@@ -3,7 +3,7 @@
 import pytest
 
 from services.intake.case import timers
-from services.intake.case.repository import CaseStore
+from services.intake.case.store.repository import CaseStore
 from tests.integration.intake.district import Intake, reported
 from tests.integration.intake.incident.test_incident_running import opened, shown
 from tests.support.migrations import run_again

@@ -11,8 +11,8 @@ from contracts.intake.queries import GetCase, GetTimeline
 from contracts.notify.queries import ListMessages
 from services.dispatch.work_order.queries import list_orders
 from services.governance.meeting.queries import get_agenda
-from services.intake.case.queries import get_case, get_timeline
-from services.intake.case.states import STILL_OPEN, State
+from services.intake.case.model.states import STILL_OPEN, State
+from services.intake.case.queries.cases import get_case, get_timeline
 from services.notify.message.queries import list_messages
 from tests.integration.intake.district import DISPATCHER
 from tests.integration.intake.running import Intake

@@ -5,8 +5,8 @@ from uuid import uuid4
 
 import sqlalchemy as sa
 
-from services.intake.case.lists.own_reports import NAMES_ANOTHER
-from services.intake.case.models import cases
+from services.intake.case.model.tables import cases
+from services.intake.case.queries.own_reports import NAMES_ANOTHER
 from services.intake.recurring import repository
 from tests.integration.intake.district import Intake, reported
 

@@ -13,11 +13,11 @@ from contracts.intake.commands.hotline import AddHistory, RecordQuestion
 from contracts.intake.hotline_queries import FindHistory, FindQuestions
 from contracts.intake.queries import ListCases
 from contracts.intake.views.hotline import HistoricalCase
-from services.intake.case.queries import list_cases
-from services.intake.case.search import terms
-from services.intake.case.search.terms import CONFIDENTIAL
+from services.intake.case.queries.cases import list_cases
 from services.intake.hotline.history import search_history
 from services.intake.hotline.questions import find_questions
+from services.intake.search import terms
+from services.intake.search.terms import CONFIDENTIAL
 from tests.integration.intake.district import CLERK, DISPATCHER, receipt, reported, somebody
 from tests.integration.intake.running import Intake
 

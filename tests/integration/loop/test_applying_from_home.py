@@ -24,10 +24,10 @@ from demo.life.setting import get_head_id
 from gateway.app import create_app
 from gateway.app_services import close
 from gateway.settings import GatewaySettings
-from services.intake.case.approvals import publish_approvals
-from services.intake.case.queries import get_evidence
+from services.intake.case.queries.cases import get_evidence
 from services.intake.erasure import erasing
 from services.intake.erasure.persons import erase_person
+from services.intake.proceedings.application.approvals import publish_approvals
 from services.registry.demo import CLERK, COMMITTEE, RESIDENT, WORKER, derive_account_id
 from services.registry.lists.releases import release_list
 from tests.integration.loop.test_stopped_writes import API, DISPATCHER, OFFICER, Desk

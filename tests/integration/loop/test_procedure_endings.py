@@ -13,8 +13,8 @@ from contracts.intake.queries import GetCase, GetTimeline, ListOwnReports
 from contracts.notify.queries import ListMessages
 from demo.http_client import RefusedError
 from demo.life.setting import get_head_id, get_home_code
-from services.intake.case.lists.own_reports import list_own_reports
-from services.intake.case.queries import get_case, get_timeline
+from services.intake.case.queries.cases import get_case, get_timeline
+from services.intake.case.queries.own_reports import list_own_reports
 from services.intake.proceedings.handlers import get_proceeding
 from services.notify.message.queries import list_messages
 from services.registry.demo import CLERK, COMMITTEE, HOME_GRID

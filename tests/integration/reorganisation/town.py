@@ -34,7 +34,7 @@ from contracts.streams import is_subscribed
 from contracts.vocabulary import Role
 from demo.district.accounts import iter_demo_accounts
 from demo.district.seed import define_accounts
-from services.intake.case.reorganisation_handlers import move_all
+from services.intake.changes.places import move_all
 from services.registry import seed
 from services.registry.demo import derive_account_id
 from services.registry.places import reference_data

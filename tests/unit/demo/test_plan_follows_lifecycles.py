@@ -10,7 +10,7 @@ import pytest
 
 from demo.plans.plan import Plan
 from demo.plans.planned_case import Action, ActionKind, FinalState, PlannedCase
-from services.intake.case.lifecycle import LOOP
+from services.intake.case.lifecycle.table import LOOP
 from tests.unit.demo.plans import SEEDS, planned
 
 UNIT = Path(__file__).parents[1]

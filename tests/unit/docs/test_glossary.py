@@ -9,7 +9,7 @@ from contracts.registry.events import Tier
 from contracts.vocabulary import Kind, MediaKind, Role, Urgency
 from services.dispatch.work_order.lifecycle import State as OrderState
 from services.governance.vote.lifecycle import State as VoteState
-from services.intake.case.states import State as CaseState
+from services.intake.case.model.states import State as CaseState
 
 REPOSITORY = Path(__file__).parents[3]
 GLOSSARY = (REPOSITORY / "docs" / "reference" / "glossary.md").read_text(encoding="utf-8")

@@ -14,8 +14,8 @@ from contracts import details
 from contracts.errors import CODES
 from contracts.translations import SENTENCES
 from services.dispatch.work_order.lifecycle import State as OrderState
-from services.intake.case.states import State as CaseState
-from services.intake.case.time_limits import LIMITS
+from services.intake.case.lifecycle.time_limits import LIMITS
+from services.intake.case.model.states import State as CaseState
 from services.notify.texts.community import COMMUNITY_TEXTS
 from services.notify.texts.templates import CATALOGUE, Template
 from services.notify.texts.votes import VOTE_TEXTS

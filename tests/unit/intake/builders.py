@@ -20,12 +20,12 @@ from contracts.intake.commands.cases import PassCheck, RecordDissatisfied, Recor
 from contracts.intake.views.cases import Channel
 from contracts.procedures import UNRESTRICTED
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case, CaseId
-from services.intake.case.states import By, State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.states import By, State
 from services.intake.case.steps import external_events, reporting
 from services.intake.case.steps.reporting import ReportContext
-from services.intake.danger.recogniser import Recognition
+from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Category, Grid
 from tests.support.traits import traits_of
 

@@ -5,8 +5,8 @@ import re
 import pytest
 
 from chassis.masking import INDEXED_NUMBER, find_phones, mask_numbers
-from services.intake.case.disclosure import Access, Disclosure, hide_unreadable
-from services.intake.case.search.terms import normalise
+from services.intake.case.access.disclosure import Access, Disclosure, hide_unreadable
+from services.intake.search.terms import normalise
 from tests.unit.intake.builders import a_case
 
 NUMBERS = [

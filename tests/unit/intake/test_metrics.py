@@ -4,8 +4,8 @@ from prometheus_client import REGISTRY
 
 from contracts.vocabulary import Card
 from services.intake import metrics
-from services.intake.case.states import State
-from services.intake.case.time_limits import remind, start_wait
+from services.intake.case.lifecycle.time_limits import remind, start_wait
+from services.intake.case.model.states import State
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.builders import NOW, a_case, reported
 

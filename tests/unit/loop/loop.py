@@ -41,14 +41,16 @@ from services.governance.meeting import handlers as governance_handlers
 from services.governance.meeting import repository as conference
 from services.governance.meeting.lifecycle import State as ItemState
 from services.governance.reference import repository as known
-from services.intake.case import danger_handlers, danger_timers, timers
-from services.intake.case import handlers as intake_handlers
-from services.intake.case import repository as cases
-from services.intake.case.case import Case
-from services.intake.case.persistence import save
-from services.intake.case.time_limits import CurrentDeadline, get_current_deadline
-from services.intake.danger.repository import CurrentRecogniser, build_recogniser
-from services.intake.danger.routing import Routing
+from services.intake.case import timers
+from services.intake.case.handlers import loop as intake_handlers
+from services.intake.case.lifecycle.time_limits import CurrentDeadline, get_current_deadline
+from services.intake.case.model.case import Case
+from services.intake.case.store import repository as cases
+from services.intake.case.store.saving import save
+from services.intake.danger.handlers import COMMANDS
+from services.intake.danger.timers import confirm_overdue
+from services.intake.recognition.repository import CurrentRecogniser, build_recogniser
+from services.intake.recognition.routing import Routing
 from services.intake.reference import repository as mirror
 from services.intake.reference.values import Category, Department, Place
 from tests.support.memory import Line, MemoryService
@@ -148,7 +150,7 @@ class Loop:
         for case in self.cases():
             with service.writing(now=self.now, principal=get_system_principal()) as uow:
                 if case.danger.due_at is not None and case.danger.due_at < self.now:
-                    save(danger_timers.confirm_overdue(case, uow), uow)
+                    save(confirm_overdue(case, uow), uow)
                 timers.enforce_limit(uow.store(cases.CaseStore).get(case.case_id), uow)
 
     # What is told.
@@ -248,7 +250,7 @@ def _intake() -> MemoryService:
     service = MemoryService(
         "intake",
         events=intake_handlers.EVENTS,
-        commands=(*intake_handlers.COMMANDS, *danger_handlers.COMMANDS),
+        commands=(*intake_handlers.COMMANDS, *COMMANDS),
         derived={
             cases.StoredTimelines: lives,
             CurrentRecogniser: lambda each: {

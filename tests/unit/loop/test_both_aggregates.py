@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
 from services.dispatch.work_order.lifecycle import State as OrderState
-from services.intake.case.states import State
+from services.intake.case.model.states import State
 from tests.support.examples import examples
 from tests.unit.loop.loop import (
     EVERY,

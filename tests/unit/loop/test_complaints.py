@@ -9,7 +9,12 @@ from contracts.intake.commands.cases import ClassifyCase, CorrectPlace, NameAccu
 from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Role
-from services.intake.case.disclosure import find_department_disclosure, find_disclosure, hide_unreadable
+from services.intake.case.access.disclosure import (
+    find_department_disclosure,
+    find_disclosure,
+    hide_unreadable,
+)
+from services.intake.case.access.four_eyes import list_verifiers
 from services.refusals import DepartmentAccused
 from tests.unit.loop.loop import CATEGORY, CLERK, DISPATCHER, GAS, OFFICERS, REPORTER, WORKER, deed
 from tests.unit.loop.test_rescues import assert_rescued, reported, running, send
@@ -41,7 +46,7 @@ def test_such_words_do_not_hold_up_urgent_work_whose_address_only_its_department
     case = reported(GIFT, GAS, address="就在我家楼下").case
     assert case.state == "classified"
     assert [find_disclosure(each, case).exactly for each in (WORKER, CLERK)] == [False, False]
-    assert case.verifiers == ("dispatcher",)
+    assert list_verifiers(case) == ("dispatcher",)
 
 
 def test_an_accusation_that_is_added_later_makes_the_case_confidential():

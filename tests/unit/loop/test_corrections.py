@@ -7,9 +7,9 @@ import msgspec
 import pytest
 
 from contracts.intake.commands.cases import MergeCase
-from services.intake.case.case import Case
-from services.intake.case.repository import Timeline
-from services.intake.case.states import State
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State
+from services.intake.case.store.repository import Timeline
 from services.intake.figures.projection import update_tallies
 from services.intake.figures.tally import Attribution
 from tests.unit.loop.loop import CATEGORY, DISPATCHER, NEIGHBOUR, PIPES, REPORT, SLOW, Loop, deed

@@ -10,11 +10,11 @@ from msgspec.structs import replace
 from contracts.vocabulary import Kind, Role, Urgency
 from services.dispatch.work_order.actions import list_actions as order_actions
 from services.dispatch.work_order.reads import OrderDetails
-from services.intake.case.actions import list_actions
-from services.intake.case.guard_input import Related
-from services.intake.case.remedies import result_stands
-from services.intake.case.repository import Timeline
-from services.intake.case.states import STILL_OPEN
+from services.intake.case.lifecycle.actions import list_actions
+from services.intake.case.lifecycle.guard_input import Related
+from services.intake.case.lifecycle.procedure_guards import result_stands
+from services.intake.case.model.states import STILL_OPEN
+from services.intake.case.store.repository import Timeline
 from tests.support.examples import examples
 from tests.unit.loop.loop import (
     CATEGORY,

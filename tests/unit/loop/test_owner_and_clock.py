@@ -12,8 +12,8 @@ from chassis.lifecycle import Trigger
 from services.dispatch.work_order import lifecycle as orders
 from services.dispatch.work_order.decision import get_due_time, is_open_to
 from services.dispatch.work_order.party import Waiting
-from services.intake.case import lifecycle as cases
-from services.intake.case.states import STILL_OPEN, By, State
+from services.intake.case.lifecycle import table as cases
+from services.intake.case.model.states import STILL_OPEN, By, State
 from tests.support.examples import examples
 from tests.unit.loop.loop import EVERY, REPORT, Loop, deed
 

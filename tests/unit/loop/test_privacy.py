@@ -19,15 +19,16 @@ from contracts.intake.views.cases import Channel
 from contracts.procedures import UNRESTRICTED, CaseAudience
 from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
 from services.dispatch.work_order.work_order import find_own_party
-from services.intake.case.disclosure import (
+from services.intake.case.access.disclosure import (
     HELD_BACK,
     find_department_disclosure,
     find_disclosure,
     hide_unreadable,
 )
-from services.intake.case.privacy.posts import names_post
-from services.intake.case.repository import Timeline
-from services.intake.case.views import build_timeline_view
+from services.intake.case.access.four_eyes import list_verifiers
+from services.intake.case.access.posts import names_post
+from services.intake.case.queries.views import build_timeline_view
+from services.intake.case.store.repository import Timeline
 from services.intake.reference.repository import DepartmentStore
 from services.intake.reference.values import Department
 from services.intake.triage.automatic.rules import needs_dispatcher
@@ -196,7 +197,7 @@ def test_of_a_danger_to_a_person_the_grid_worker_gets_kind_and_place_and_the_res
     assert read(CLERK, loop.case) == read(COMMITTEE, loop.case) == ""
     assert read(officer(loop.case), loop.case) == f"{text} {FLAT} photo"
     assert [each.restriction.audience for each in running(loop).values()] == [CaseAudience.CENTRE]
-    assert loop.case.verifiers == ("dispatcher",)
+    assert list_verifiers(loop.case) == ("dispatcher",)
 
 
 def test_the_rescuer_of_a_confidential_danger_gets_its_kind_and_place_at_once():

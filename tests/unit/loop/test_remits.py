@@ -14,7 +14,7 @@ from contracts.procedures import Procedure
 from contracts.registry.remits import Remit, RemitKind
 from contracts.vocabulary import Kind, Urgency
 from services.dispatch.responsibility import repository as matrix
-from services.intake.case.disclosure import find_department_disclosure, hide_unreadable
+from services.intake.case.access.disclosure import find_department_disclosure, hide_unreadable
 from services.intake.case.steps.local_leads import choose_lead
 from services.intake.reference.repository import CategoryStore, DepartmentStore, PlaceStore
 from services.intake.reference.values import Department, LocalLead

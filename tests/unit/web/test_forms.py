@@ -12,8 +12,8 @@ from services.governance.assembly import lifecycle as assembly
 from services.governance.hearing import lifecycle as hearing
 from services.governance.topic import lifecycle as topic
 from services.governance.vote import lifecycle as vote
-from services.intake.case import lifecycle as case
-from services.intake.case.states import Step
+from services.intake.case.lifecycle import table as case
+from services.intake.case.model.states import Step
 from tests.support.contracts import commands_in
 from tools.generate import forms
 

@@ -5,7 +5,7 @@ from uuid import UUID, uuid5
 
 from services.governance.meeting.lifecycle import State as ItemState
 from services.governance.meeting.meeting import Item, derive_item_id
-from services.intake.case.states import State, Step
+from services.intake.case.model.states import State, Step
 from services.notify.message.message import Note
 from services.notify.message.repository import NewMessage
 from services.notify.texts.templates import Template

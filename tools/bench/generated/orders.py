@@ -14,8 +14,8 @@ from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, Party, Request, RequestKind
 from services.dispatch.work_order.result import Result
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder, order_id_of
-from services.intake.case.case import Case
-from services.intake.case.states import State as CaseState
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State as CaseState
 
 _STATES = {
     CaseState.CLASSIFIED: State.OFFERED,

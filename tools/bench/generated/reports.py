@@ -18,8 +18,9 @@ from contracts.intake.events import Closure
 from contracts.intake.views.cases import Channel
 from contracts.registry.events import Tier
 from contracts.vocabulary import MediaKind, Point
-from services.intake.case.case import Case, CaseId, Document, Stage
-from services.intake.case.states import By, State
+from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.states import By, State
+from services.intake.case.model.values import Document, Stage
 from services.registry.demo import derive_account_id
 from services.registry.places.reference_data import ReferenceData
 

@@ -14,8 +14,8 @@ from contracts.intake.views.cases import Channel
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, PersonPart
 from contracts.registry.events import Tier
 from contracts.vocabulary import Building, Name
-from services.intake.case.case import Case
-from services.intake.case.states import By, State
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By, State
 from services.registry.places.reference_data import ReferenceData
 
 PERSONS, IN_COMMUNITY = 200_000, 10_000

@@ -10,11 +10,12 @@ from chassis.lifecycle import Trigger
 from chassis.working_calendar import Calendar
 from contracts.intake.events import Closure
 from contracts.vocabulary import Card
-from services.intake.case.advancing import Entry
-from services.intake.case.case import Case, Stage
-from services.intake.case.seal import SALT_BYTES, Seal, compute_seal
-from services.intake.case.states import By, State, Step
-from services.intake.case.time_limits import Wait, start_wait
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.lifecycle.time_limits import Wait, start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.seal import SALT_BYTES, Seal, compute_seal
+from services.intake.case.model.states import By, State, Step
+from services.intake.case.model.values import Stage
 
 # The steps in their order, each with who takes it, what causes it and the state afterwards.
 _STEPS = (

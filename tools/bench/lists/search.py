@@ -27,8 +27,8 @@ from ops.cell import Cell
 from ops.ports import LOOPBACK
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
-from services.intake.case import queries
-from services.intake.case.repository import CaseStore
+from services.intake.case.queries.cases import list_cases
+from services.intake.case.store.repository import CaseStore
 from services.registry.demo import PASSWORD
 from services.registry.places import reference_data
 from tools.bench.generated.reports import Reports
@@ -87,7 +87,7 @@ class _QueryClient:
         order = PageOrder(filters["order"]) if "order" in filters else None
         fields: dict[str, Any] = filters | {"order": order}
         request = ListCases(**fields)
-        queries.list_cases(self._database, kind.user.principal, request)
+        list_cases(self._database, kind.user.principal, request)
 
     def close(self) -> None:
         self._database.close()

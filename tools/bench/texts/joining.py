@@ -13,13 +13,13 @@ from contracts.intake.commands.cases import ReportCase
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.incidents import IncidentState, Supply
 from contracts.vocabulary import Role
-from services.intake.case.joining.matching import match_incident
-from services.intake.case.joining.supplies import find_category_supply
-from services.intake.case.joining.targets import JoinTarget
-from services.intake.case.joining.vocabulary import SUPPLIES
 from services.intake.case.steps import reporting
-from services.intake.danger.defaults import load_default_rules
-from services.intake.danger.recogniser import Recogniser
+from services.intake.incident.joining.matching import match_incident
+from services.intake.incident.joining.supplies import find_category_supply
+from services.intake.incident.joining.vocabulary import SUPPLIES
+from services.intake.incident.targets import JoinTarget
+from services.intake.recognition.defaults import load_default_rules
+from services.intake.recognition.recogniser import Recogniser
 from services.intake.reference.values import Category, Grid
 from services.intake.suggestion.suggesting import Suggester
 from services.registry.places.reference_data import read_template

@@ -28,9 +28,10 @@ from contracts.categories import Purpose
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import AUDIENCES, PROCEDURES, STAFF, CaseAudience, Procedure
 from contracts.vocabulary import Role
-from services.intake.case import guards
-from services.intake.case.authority import Visibility, restrict_to_own_cases
-from services.intake.case.lists.expressions import (
+from services.intake.case.access.authority import Visibility, restrict_to_own_cases
+from services.intake.case.lifecycle import guards
+from services.intake.case.lists.filters import Cursor, Filters
+from services.intake.case.model.expressions import (
     ACCUSED_ROLE,
     AWAITS_WINDOW,
     DANGER_RANK,
@@ -45,11 +46,10 @@ from services.intake.case.lists.expressions import (
     PROCEDURE,
     serves,
 )
-from services.intake.case.lists.filters import Cursor, Filters
-from services.intake.case.models import cases, supporters, waits
-from services.intake.case.search.terms import SET_ASIDE, SearchTerms
-from services.intake.case.states import STILL_OPEN, UNRESOLVED, By, State
+from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, By, State
+from services.intake.case.model.tables import cases, supporters, waits
 from services.intake.reference.repository import places
+from services.intake.search.terms import SET_ASIDE, SearchTerms
 
 c = cases.c
 _NEVER = inline("infinity")

@@ -8,10 +8,10 @@ import msgspec
 from chassis.principal import Principal
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
-from services.intake.case.authority import Visibility, get_visibility
+from services.intake.case.access.authority import Visibility, get_visibility
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
-from services.intake.case.states import State
+from services.intake.case.model.states import State
 
 
 class Desk(StrEnum):

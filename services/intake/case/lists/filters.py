@@ -14,10 +14,10 @@ from contracts.intake.commands.exports import ExportFilters
 from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseSummary, PageOrder
 from services.danger_order import DangerRank, rank_danger
-from services.intake.case.search import terms
-from services.intake.case.search.terms import SearchTerms
-from services.intake.case.states import State
+from services.intake.case.model.states import State
 from services.intake.reference.values import is_code
+from services.intake.search import terms
+from services.intake.search.terms import SearchTerms
 from services.wording import is_printable_line
 
 _MAX_STREET_LENGTH = 120

@@ -21,15 +21,15 @@ from sqlalchemy.dialects.postgresql import ARRAY, distinct_on
 from chassis.data.sql import Expression, Query, equals_any, execute_unprepared
 from contracts.categories import Traits
 from contracts.intake.views.cases import CaseSummary, PageOrder
+from services.intake.case.lifecycle.time_limits import Wait, get_current_deadline
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.expressions import IS_CURRENT_WAIT, IS_OPEN, NEXT_DUE_AT
 from services.intake.case.lists.filters import Cursor
 from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_words, has_search_keys
-from services.intake.case.models import cases, waits, words
-from services.intake.case.search.tags import TimeRange, split_time_ranges
-from services.intake.case.states import SIX_STEPS, State
-from services.intake.case.time_limits import Wait, get_current_deadline
+from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_OPEN, NEXT_DUE_AT
+from services.intake.case.model.states import SIX_STEPS, State
+from services.intake.case.model.tables import cases, waits, words
+from services.intake.search.tags import TimeRange, split_time_ranges
 
 _SUMMARY = (
     "case_id",

@@ -15,7 +15,6 @@ from chassis.local_time import to_local_day
 from contracts.intake.views.cases import CaseSummary
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.expressions import IS_CALL, MEANING
 from services.intake.case.lists.search_conditions import (
     IS_INDEX_ROW,
     KEYS,
@@ -24,8 +23,11 @@ from services.intake.case.lists.search_conditions import (
     contains_words,
     may_be_visible,
 )
-from services.intake.case.models import cases, words
-from services.intake.case.search.relevance import (
+from services.intake.case.model.expressions import IS_CALL, MEANING
+from services.intake.case.model.tables import cases, words
+from services.intake.reference.meanings import FIRST_MEANING, index_meanings
+from services.intake.reference.values import Category
+from services.intake.search.relevance import (
     Meaning,
     Pairs,
     cut_excerpt,
@@ -33,10 +35,8 @@ from services.intake.case.search.relevance import (
     interpret_search,
     score_relevance,
 )
-from services.intake.case.search.tags import build_tag
-from services.intake.case.search.terms import list_index_keys, to_address_key
-from services.intake.reference.meanings import FIRST_MEANING, index_meanings
-from services.intake.reference.values import Category
+from services.intake.search.tags import build_tag
+from services.intake.search.terms import list_index_keys, to_address_key
 from services.intake.suggestion.suggesting import build_samples, load_categories_in_force
 
 MAX_RELATED = 300

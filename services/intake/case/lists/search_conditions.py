@@ -7,7 +7,7 @@ import sqlalchemy as sa
 
 from chassis.data.sql import Condition, Expression, inline
 from chassis.masking import INDEXED_NUMBER
-from services.intake.case.authority import Visibility
+from services.intake.case.access.authority import Visibility
 from services.intake.case.lists.conditions import (
     Listing,
     collect_column_filters,
@@ -15,11 +15,11 @@ from services.intake.case.lists.conditions import (
     is_supported_by,
     list_visibility_rules,
 )
-from services.intake.case.lists.expressions import IS_CALL
 from services.intake.case.lists.filters import Filters
-from services.intake.case.models import cases, words
-from services.intake.case.search.tags import TimeRange, build_tag
-from services.intake.case.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number, to_address_key
+from services.intake.case.model.expressions import IS_CALL
+from services.intake.case.model.tables import cases, words
+from services.intake.search.tags import TimeRange, build_tag
+from services.intake.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number, to_address_key
 
 KEYS = words.c["keys"]
 IS_INDEX_ROW = words.c.case_id == cases.c.case_id

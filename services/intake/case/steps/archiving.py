@@ -3,13 +3,13 @@
 from datetime import datetime
 
 from chassis.principal import Principal
-from services.intake.case.advancing import Actor, Entry, Outcome, advance
-from services.intake.case.case import Case
-from services.intake.case.guard_input import Sealing
-from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import authorize_actor, check_step, find_timer_row
-from services.intake.case.seal import compute_seal
-from services.intake.case.states import By, Step
+from services.intake.case.lifecycle.advancing import Actor, Entry, Outcome, advance
+from services.intake.case.lifecycle.guard_input import Sealing
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step, find_timer_row
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model.case import Case
+from services.intake.case.model.seal import compute_seal
+from services.intake.case.model.states import By, Step
 
 Entries = tuple[Entry, ...]
 

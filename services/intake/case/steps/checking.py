@@ -8,14 +8,15 @@ from contracts.intake.commands.cases import FailCheck, PassCheck
 from contracts.intake.events import Closure
 from contracts.vocabulary import Evidence
 from services.distance import measure_distance_m
-from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance, start_next_cycle
-from services.intake.case.case import Case, Stage, add_documents, filter_new_evidence
-from services.intake.case.guard_input import GuardInput, SiteVisit
-from services.intake.case.guards import is_from_afar
-from services.intake.case.lifecycle import Row, transition
-from services.intake.case.permissions import authorize_actor
-from services.intake.case.states import State, Step
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, start_next_cycle
+from services.intake.case.lifecycle.guard_input import GuardInput, SiteVisit
+from services.intake.case.lifecycle.guards import is_from_afar
+from services.intake.case.lifecycle.permissions import authorize_actor
+from services.intake.case.lifecycle.table import Row, transition
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case, add_documents, filter_new_evidence
+from services.intake.case.model.states import State, Step
+from services.intake.case.model.values import Stage
 from services.intake.reference.values import is_code
 
 

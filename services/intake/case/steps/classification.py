@@ -10,14 +10,15 @@ from contracts.intake.commands.corrections import CorrectCategory
 from contracts.intake.events import Classifier
 from contracts.procedures import Procedure
 from contracts.vocabulary import Urgency
-from services.intake.case import recusal, validation
-from services.intake.case.advancing import Actor, Outcome, advance
-from services.intake.case.case import Case
-from services.intake.case.categorising import copy_category, is_category_of, keep_traits
-from services.intake.case.errors import PrivateCategory
-from services.intake.case.guard_input import Classification
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import UNRESOLVED, By, Step
+from services.intake.case.lifecycle import procedure_guards
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
+from services.intake.case.lifecycle.guard_input import Classification
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.categorising import copy_category, is_category_of, keep_traits
+from services.intake.case.model.errors import PrivateCategory
+from services.intake.case.model.states import UNRESOLVED, By, Step
 from services.intake.case.steps.local_leads import choose_lead
 from services.intake.case.steps.screening import mark_as_read
 from services.intake.reference.values import Category
@@ -207,4 +208,4 @@ def _check_departments(
         raise DepartmentAccused
     # A rule that follows a danger must not fail. Dispatch takes no result from a recused lead.
     if by is not By.RULE:
-        recusal.check_reviewers(classified, (lead, *co_handlers))
+        procedure_guards.check_reviewers(classified, (lead, *co_handlers))

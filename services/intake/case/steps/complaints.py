@@ -14,10 +14,11 @@ from contracts.intake.commands.cases import NameAccused, ReportCase
 from contracts.intake.views.cases import Channel
 from contracts.procedures import CaseAudience
 from contracts.vocabulary import Role, Urgency
-from services.intake.case.advancing import Outcome, advance
-from services.intake.case.case import Accusation, Case
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import UNRESOLVED, By, Step
+from services.intake.case.lifecycle.advancing import Outcome, advance
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import UNRESOLVED, By, Step
+from services.intake.case.model.values import Accusation
 from services.refusals import DepartmentAccused
 from services.restrictions import adjust_roles
 

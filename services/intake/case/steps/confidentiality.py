@@ -10,14 +10,15 @@ from contracts.intake.commands.cases import LiftConfidentiality, MarkConfidentia
 from contracts.intake.events import ReadersChange
 from contracts.intake.views.cases import KeptFor, Redaction
 from contracts.vocabulary import MediaKind
-from services.intake.case import side_guards, validation
-from services.intake.case.advancing import Actor, Outcome, advance
-from services.intake.case.case import Case
-from services.intake.case.guard_input import GuardInput
-from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.privacy.values import Inheritance
-from services.intake.case.states import By, Step
+from services.intake.case.lifecycle import side_guards
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
+from services.intake.case.lifecycle.guard_input import GuardInput
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.privacy import Inheritance
+from services.intake.case.model.states import By, Step
 
 
 def mark(case: Case, command: MarkConfidential, principal: Principal, *, now: datetime) -> Outcome:

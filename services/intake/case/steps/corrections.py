@@ -13,17 +13,18 @@ from contracts.intake.commands.corrections import AddText, CorrectResult, Remove
 from contracts.intake.views.cases import Addition
 from contracts.vocabulary import MediaKind, Point
 from services.distance import measure_distance_m
-from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance
-from services.intake.case.case import Case, Document, Stage, add_documents, filter_new_evidence
-from services.intake.case.guard_input import NewPlace
-from services.intake.case.guards import VISIBLE_KINDS
-from services.intake.case.permissions import authorize_actor, check_step, is_lead
-from services.intake.case.records import add_worker, describe_correction, get_record
-from services.intake.case.states import By, Step
-from services.intake.case.steps import danger
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
+from services.intake.case.lifecycle.guard_input import NewPlace
+from services.intake.case.lifecycle.guards import VISIBLE_KINDS
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step, is_lead
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case, add_documents, filter_new_evidence
+from services.intake.case.model.proceeding import add_worker, describe_correction, get_record
+from services.intake.case.model.states import By, Step
+from services.intake.case.model.values import Document, Stage
+from services.intake.case.steps import alarms
 from services.intake.case.steps.placing import add_stated_place, compute_place
-from services.intake.danger.recogniser import Recognition
+from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Grid
 from services.refusals import EvidenceMissing
 
@@ -137,7 +138,7 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
             "address": add_stated_place(case.address, text) if may_state_place else case.address,
             "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
             "documents": documents,
-            "danger": danger.add_recognition(case, recognised, now=now),
+            "danger": alarms.add_recognition(case, recognised, now=now),
         },
         detail={"text": text},
         event_fields={

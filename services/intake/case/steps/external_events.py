@@ -26,11 +26,19 @@ from contracts.intake.views.petitions import Petition
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.procedures import PETITION_EXTENSION_DAYS, Procedure
 from contracts.vocabulary import MediaKind
-from services.intake.case.advancing import Actor, Outcome, Values, advance, record_late_fact, start_next_cycle
-from services.intake.case.case import Case, Stage, add_documents
-from services.intake.case.guard_input import GuardInput
-from services.intake.case.lifecycle import transition
-from services.intake.case.states import By, Step
+from services.intake.case.lifecycle.advancing import (
+    Actor,
+    Outcome,
+    Values,
+    advance,
+    record_late_fact,
+    start_next_cycle,
+)
+from services.intake.case.lifecycle.guard_input import GuardInput
+from services.intake.case.lifecycle.table import transition
+from services.intake.case.model.case import Case, add_documents
+from services.intake.case.model.states import By, Step
+from services.intake.case.model.values import Stage
 
 ORDER_STEPS: dict[type[WorkOrderEvent], Step] = {
     WorkOrderOffered: Step.ORDER_OFFERED,

@@ -6,10 +6,10 @@ from msgspec.structs import replace
 
 from contracts.intake.commands.cases import Allowance
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case.case import Case
-from services.intake.case.categorising import copy_category
-from services.intake.case.errors import GuestLimit
-from services.intake.case.steps.danger import ANSWER_WITHIN
+from services.intake.case.model.case import Case
+from services.intake.case.model.categorising import copy_category
+from services.intake.case.model.errors import GuestLimit
+from services.intake.case.steps.alarms import ANSWER_WITHIN
 
 
 def hold_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime) -> Case:

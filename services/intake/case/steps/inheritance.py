@@ -3,9 +3,9 @@
 from msgspec.structs import replace
 
 from contracts.procedures import CaseAudience, pick_narrowest
-from services.intake.case.case import Case
-from services.intake.case.privacy.values import Inheritance
-from services.intake.case.states import By
+from services.intake.case.model.case import Case
+from services.intake.case.model.privacy import Inheritance
+from services.intake.case.model.states import By
 
 
 def inherit(case: Case, source: Case) -> Case:

@@ -7,15 +7,16 @@ from msgspec.structs import replace
 from chassis.principal import Principal
 from contracts.intake.commands.cases import Allowance
 from contracts.intake.events import CaseTextAdded
+from contracts.intake.views.danger import DangerStatus
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.permissions import find_role
-from services.intake.case.states import UNRESOLVED, By, State, Step
-from services.intake.case.steps import danger, guests, inheritance, splitting
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.lifecycle.permissions import find_role
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import UNRESOLVED, By, State, Step
+from services.intake.case.steps import alarms, guests, inheritance, splitting
 from services.intake.case.steps.splitting import SecondCase, SplitOutcome
-from services.intake.danger.recogniser import Recognition
+from services.intake.recognition.recogniser import Recognition
 
 
 def is_live(case: Case) -> bool:
@@ -40,7 +41,7 @@ def report(
     case = step.case
     second = second._replace(text=_append_first_report(second.text, case))
     new = splitting.build_second_case(replace(case, reported_at=now, occurred_at=now), second)
-    new = inheritance.restrict_if_quoting(danger.flag_report(new, found, now=now), case)
+    new = inheritance.restrict_if_quoting(alarms.flag_report(new, found, now=now), case)
     if case.danger.beyond_limit:
         new = guests.hold_for_dispatcher(new, Allowance.FLOODED, now=now)
     first = add_link(step, new)._replace(
@@ -66,3 +67,10 @@ def _append_first_report(text: str, case: Case) -> str:
     earlier = "\n".join(each for each in said if each and each != text)
     label = "First report: " if text.isascii() else "原上报："
     return f"{text}\n{label}{earlier}"[:MAX_TEXT_LENGTH] if earlier else text
+
+
+def was_dismissed(case: Case, found: Recognition) -> bool:
+    """Return whether a dispatcher has dismissed this danger in a transcript that nobody has accepted yet."""
+    alarm = case.current_alarm
+    is_dismissed = case.danger.status is DangerStatus.DISMISSED
+    return is_dismissed and case.unheard and alarm.transcribed and alarm.kind == found.rule

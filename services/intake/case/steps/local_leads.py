@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 from contracts.registry.remits import RemitKind
-from services.intake.case.case import Case
+from services.intake.case.model.case import Case
 from services.intake.case.steps.reaching import complains_about
 from services.intake.reference.values import Category, LocalLead
 

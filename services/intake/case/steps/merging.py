@@ -10,11 +10,11 @@ import msgspec
 from chassis.principal import Principal, require_account_id
 from chassis.refusal import Invalid
 from contracts.intake.commands.cases import MergeCase, SupportCase
-from services.intake.case.advancing import Outcome, advance, describe_limit_end
-from services.intake.case.case import Case
-from services.intake.case.guard_input import MainCase
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import STILL_OPEN, UNRESOLVED, Step
+from services.intake.case.lifecycle.advancing import Outcome, advance, describe_limit_end
+from services.intake.case.lifecycle.guard_input import MainCase
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, Step
 from services.intake.case.steps.screening import mark_as_read
 
 

@@ -10,14 +10,14 @@ from contracts.categories import Flag
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged
 from contracts.vocabulary import MediaKind
-from services.intake.case.advancing import Actor, Outcome, advance, build_event
-from services.intake.case.authority import authorize
-from services.intake.case.case import Case
-from services.intake.case.guard_input import Related
-from services.intake.case.guards import VISIBLE_KINDS
-from services.intake.case.lifecycle import roles_of
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import SIX_STEPS, STILL_OPEN, By, State, Step
+from services.intake.case.access.authority import authorize
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, build_event
+from services.intake.case.lifecycle.guard_input import Related
+from services.intake.case.lifecycle.guards import VISIBLE_KINDS
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.lifecycle.table import roles_of
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import SIX_STEPS, STILL_OPEN, By, State, Step
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter
 from services.intake.reference.meanings import Meanings
 

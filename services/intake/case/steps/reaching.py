@@ -9,14 +9,14 @@ from chassis.masking import find_phones
 from chassis.principal import Principal
 from contracts.intake.commands.cases import AskByDepartment
 from contracts.procedures import Procedure
-from services.intake.case import validation
-from services.intake.case.absences import get_reporter_to_contact, is_reporter_absent
-from services.intake.case.advancing import Entry, Outcome, advance
-from services.intake.case.authority import authorize
-from services.intake.case.case import Case
-from services.intake.case.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
-from services.intake.case.permissions import authorize_actor, check_step, list_roles
-from services.intake.case.states import UNRESOLVED, By, Step
+from services.intake.case.access.authority import authorize
+from services.intake.case.lifecycle.advancing import Entry, Outcome, advance
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step, list_roles
+from services.intake.case.model import validation
+from services.intake.case.model.absence import get_reporter_to_contact, is_reporter_absent
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import NoLiveDanger, PhoneWithheld, ReporterUnknown
+from services.intake.case.model.states import UNRESOLVED, By, Step
 
 # What is said of public bodies and their staff, whichever name people use for them.
 _MISCONDUCT = re.compile(

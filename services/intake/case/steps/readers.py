@@ -11,8 +11,8 @@ from contracts.intake.events import (
     CaseConfidentialityChanged,
     ReadersChange,
 )
-from services.intake.case.advancing import Outcome, build_event
-from services.intake.case.case import Case
+from services.intake.case.lifecycle.advancing import Outcome, build_event
+from services.intake.case.model.case import Case
 from services.intake.case.steps.screening import screen_step
 
 # Dispatch takes an order's restriction from these.

@@ -20,22 +20,22 @@ from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import STAFF, Procedure
 from contracts.registry.events import WatchEscalated
 from contracts.vocabulary import Evidence
-from services.intake.case import validation
-from services.intake.case.advancing import Actor, Entry, Outcome, advance, chain_step
-from services.intake.case.authority import AccessScope, authorize
-from services.intake.case.case import Case, Stage, add_documents
-from services.intake.case.categorising import copy_category
-from services.intake.case.danger_state import Danger
-from services.intake.case.four_eyes import Interests
-from services.intake.case.guard_input import GuardInput, NewReport
-from services.intake.case.lifecycle import Row, roles_of, transition
-from services.intake.case.permissions import check_step
-from services.intake.case.privacy.values import Privacy
-from services.intake.case.states import By, State, Step
-from services.intake.case.steps import complaints, danger, guests, screening
+from services.intake.case.access.authority import authorize
+from services.intake.case.lifecycle.advancing import Actor, Entry, Outcome, advance, chain_step
+from services.intake.case.lifecycle.guard_input import GuardInput, NewReport
+from services.intake.case.lifecycle.permissions import check_step
+from services.intake.case.lifecycle.table import Row, roles_of, transition
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case, add_documents
+from services.intake.case.model.categorising import copy_category
+from services.intake.case.model.danger import Danger
+from services.intake.case.model.privacy import Privacy
+from services.intake.case.model.states import By, State, Step
+from services.intake.case.model.values import AccessScope, Interests, Stage
+from services.intake.case.steps import alarms, complaints, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import compute_place
-from services.intake.danger.recogniser import Recognition
+from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Category, Grid
 
 _TEXT = "text"
@@ -53,7 +53,7 @@ class ReportContext(NamedTuple):
     """The data looked up for a new case: its number, grid and category.
 
     `recognised` is the danger found in its text, and `resembles_danger` is true for a near miss. `is_rescue`
-    says whether the category's department can rescue. `join_incident` attaches a case with this timeline to
+    says whether the category's department can rescue. `join` attaches a case with this timeline to
     an open incident, if one matches.
     `form_of_staff` is true if staff wrote the text, as in an application; such a case does not wait for the
     centre.
@@ -66,7 +66,7 @@ class ReportContext(NamedTuple):
     is_rescue: bool = False
     resembles_danger: bool = False
     form_of_staff: bool = False
-    join_incident: Callable[[Case, Sequence[Entry]], Outcome | None] = lambda _case, _timeline: None
+    join: Callable[[Case, Sequence[Entry]], Outcome | None] = lambda _case, _timeline: None
 
 
 def report(command: ReportCase, principal: Principal, context: ReportContext, *, now: datetime) -> Outcome:
@@ -106,7 +106,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     if case.is_reported_by(principal.account):
         own_roles = tuple(each for each in sorted(STAFF) if principal.has(each))
         case = msgspec.structs.replace(case, interests=Interests(reporter_roles=own_roles))
-    case = danger.flag_report(
+    case = alarms.flag_report(
         case, context.recognised, ticked=command.danger is True, is_rescue=context.is_rescue, now=now
     )
     case = case.with_danger(resembles=context.resembles_danger)
@@ -116,7 +116,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     account = None if command.anonymous else require_account_id(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     may_join = not command.allowance or command.may_join is True
-    if may_join and (joined := context.join_incident(outcome.case, outcome.entries)):
+    if may_join and (joined := context.join(outcome.case, outcome.entries)):
         joining = _add_flags(outcome, by_guest=principal.is_guest, joins_incident=True)
         return chain_step(joining, lambda _: joined)
     if principal.is_guest:
@@ -131,7 +131,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         return outcome
     classified = classify_by_rule(outcome.case, category, now=now)
     return chain_step(
-        outcome, lambda _: danger.mark_as_rescue(classified) if danger.is_confirmed(case) else classified
+        outcome, lambda _: alarms.mark_as_rescue(classified) if alarms.is_confirmed(case) else classified
     )
 
 

@@ -8,14 +8,14 @@ from chassis.principal import Principal
 from chassis.refusal import IllegalTransition
 from contracts.intake.commands.corrections import RestoreCase, UnmergeCase
 from contracts.intake.events import EndedSupport
-from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance
-from services.intake.case.authority import authorize
-from services.intake.case.case import Case
-from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import By, Step
-from services.intake.case.steps.danger import ANSWER_WITHIN
+from services.intake.case.access.authority import authorize
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By, Step
+from services.intake.case.steps.alarms import ANSWER_WITHIN
 
 # Dispatch has recalled the order, if there was one, and offers a new one after the next classification.
 _UNASSIGNED: dict[str, object] = {

@@ -6,11 +6,11 @@ from msgspec.structs import replace
 
 from chassis.principal import Principal
 from contracts.intake.commands.corrections import RuleOnResultTime
-from services.intake.case import validation
-from services.intake.case.advancing import Outcome, advance
-from services.intake.case.case import Case
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import Step
+from services.intake.case.lifecycle.advancing import Outcome, advance
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import Step
 
 
 def rule(case: Case, command: RuleOnResultTime, principal: Principal, *, now: datetime) -> Outcome:

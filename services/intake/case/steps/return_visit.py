@@ -15,14 +15,20 @@ from contracts.intake.commands.cases import (
 from contracts.intake.commands.corrections import CorrectRating
 from contracts.intake.events import Closure, ReopenCause
 from contracts.intake.views.cases import Attempt
-from services.intake.case import guards, validation
-from services.intake.case.advancing import Actor, Outcome, Values, advance, start_next_cycle
-from services.intake.case.case import Case
-from services.intake.case.guard_input import CallAttempt, Rating, Resumption
-from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import authorize_actor, check_step, check_timer_step, find_timer_row
-from services.intake.case.remedies import result_stands
-from services.intake.case.states import By, State, Step
+from services.intake.case.lifecycle import guards
+from services.intake.case.lifecycle.advancing import Actor, Outcome, Values, advance, start_next_cycle
+from services.intake.case.lifecycle.guard_input import CallAttempt, Rating, Resumption
+from services.intake.case.lifecycle.permissions import (
+    authorize_actor,
+    check_step,
+    check_timer_step,
+    find_timer_row,
+)
+from services.intake.case.lifecycle.procedure_guards import result_stands
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By, State, Step
 
 # Fields that closing sets and reopening clears.
 _NOT_CLOSED: Values = {"closure": None, "score": None, "resolved": None, "closed_at": None}

@@ -4,12 +4,12 @@ from msgspec.structs import replace
 
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Urgency
-from services.intake.case.advancing import Entry, Outcome
-from services.intake.case.authority import REPORTERS_STEPS
-from services.intake.case.case import Case
-from services.intake.case.privacy.posts import names_post
-from services.intake.case.privacy.values import HeldWords
-from services.intake.case.states import UNRESOLVED, By, Step
+from services.intake.case.access.authority import REPORTERS_STEPS
+from services.intake.case.access.posts import names_post
+from services.intake.case.lifecycle.advancing import Entry, Outcome
+from services.intake.case.model.case import Case
+from services.intake.case.model.privacy import HeldWords
+from services.intake.case.model.states import UNRESOLVED, By, Step
 
 _WORDS = ("text", "answer", "reason")
 _RELAYED_STEPS = REPORTERS_STEPS | {Step.RECORD_DISSATISFIED, Step.REOPEN}

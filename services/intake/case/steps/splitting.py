@@ -9,17 +9,18 @@ from msgspec.structs import replace
 from chassis.principal import Principal
 from contracts.intake.commands.cases import SplitCase
 from contracts.vocabulary import Evidence
-from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance
-from services.intake.case.case import Accusation, Case, CaseId
-from services.intake.case.guard_input import NewReport
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.privacy.values import Privacy
-from services.intake.case.states import By, State, Step
-from services.intake.case.steps import danger, screening
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
+from services.intake.case.lifecycle.guard_input import NewReport
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.privacy import Privacy
+from services.intake.case.model.states import By, State, Step
+from services.intake.case.model.values import Accusation
+from services.intake.case.steps import alarms, screening
 from services.intake.case.steps.inheritance import inherit
 from services.intake.case.steps.reporting import record_report
-from services.intake.danger.recogniser import Recognition
+from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Grid
 
 # What both cases have from the one report.
@@ -83,7 +84,7 @@ def split(
         event_fields={"other_id": command.second_id},
     )
     new = build_second_case(case, SecondCase(command.second_id, number, grid, text))
-    new = danger.flag_report(new, recognised, now=now)
+    new = alarms.flag_report(new, recognised, now=now)
     return SplitOutcome(first, record_second(new, case, grid, list_report_evidence(case), now=now))
 
 

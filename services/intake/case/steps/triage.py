@@ -14,17 +14,18 @@ from contracts.intake.commands.cases import (
 )
 from contracts.intake.commands.corrections import ResumeTriage
 from contracts.intake.events import CancelCause
-from services.intake.case import validation
-from services.intake.case.advancing import Actor, Outcome, advance, chain_step, describe_limit_end
-from services.intake.case.case import Case, Stage, add_documents, filter_new_evidence
-from services.intake.case.guard_input import Classification, Deadline, Related
-from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import authorize_actor, check_step, find_timer_row
-from services.intake.case.states import By, Step
-from services.intake.case.steps import danger
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, chain_step, describe_limit_end
+from services.intake.case.lifecycle.guard_input import Classification, Deadline, Related
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step, find_timer_row
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.lifecycle.time_limits import Wait, compute_answer_due
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case, add_documents, filter_new_evidence
+from services.intake.case.model.states import By, Step
+from services.intake.case.model.values import Stage
+from services.intake.case.steps import alarms
 from services.intake.case.steps.classification import apply_classification
-from services.intake.case.time_limits import Wait, compute_answer_due
-from services.intake.danger.recogniser import Recognition
+from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Category
 
 
@@ -97,7 +98,7 @@ def answer_question(
         changes={
             "answer": answer,
             "documents": add_documents(case, evidence, Stage.REPORT),
-            "danger": danger.add_recognition(case, recognised, now=now),
+            "danger": alarms.add_recognition(case, recognised, now=now),
         },
         detail={"answer": answer},
         event_fields={"evidence": evidence, "lead": case.lead, "co_handlers": case.co_handlers},
@@ -179,7 +180,7 @@ def classify(
         apply_classification, choice=choice, actor=actor, lead=command.lead, co_handlers=command.co_handlers
     )
     confirmed = (
-        danger.confirm_implicitly(case, actor)
+        alarms.confirm_implicitly(case, actor)
         if case.certain or (case.danger.is_active and is_rescue)
         else None
     )

@@ -5,13 +5,14 @@ from uuid import UUID
 
 from chassis.principal import Principal, require_account_id
 from contracts.intake.commands.nearby import UrgeCase
-from services.intake.case.advancing import Outcome, advance
-from services.intake.case.case import Case, Urging
-from services.intake.case.guard_input import Related
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import State, Step
+from services.intake.case.lifecycle.advancing import Outcome, advance
+from services.intake.case.lifecycle.guard_input import Related
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.lifecycle.time_limits import CurrentDeadline, Wait, get_current_deadline
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State, Step
+from services.intake.case.model.values import Urging
 from services.intake.case.steps.merging import SupportedCase
-from services.intake.case.time_limits import CurrentDeadline, Wait, get_current_deadline
 
 # The reporter can end these by answering or by rating, so residents have nobody to urge.
 _WITH_THE_REPORTER = frozenset({State.AWAITING_REPORTER, State.CHECKED})

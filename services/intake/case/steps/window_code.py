@@ -7,8 +7,8 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.commands.danger import StateDanger
 from contracts.intake.views.cases import CaseView
-from services.intake.case.advancing import Entry
-from services.intake.case.states import Step
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.model.states import Step
 
 MARK = "window_code"
 _ON_ANY_CASE = frozenset({Step.SUPPORT, Step.URGE, Step.STATE_DANGER})

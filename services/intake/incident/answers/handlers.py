@@ -13,23 +13,24 @@ from chassis.masking import mask_numbers
 from chassis.processing.commands import command
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
+from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.outcomes import AnswerOutcome, ShareResult
 from contracts.intake.outcome_queries import GetOutcome, GetOutcomeCaller, ListCallBacks
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.incidents import IncidentState
-from services.intake.case import guards, validation
-from services.intake.case.later_word_handlers import answer_outcome
-from services.intake.case.lists.expressions import IS_OPEN
-from services.intake.case.models import cases
-from services.intake.case.outcome import steps
-from services.intake.case.outcome.models import merged_answer
-from services.intake.case.outcome.repository import Answer, Answers, SharedResult, SharedResults
-from services.intake.case.outcome.restorations import select_restored_at
-from services.intake.case.persistence import load_for_command, save
-from services.intake.case.queries import load_visible
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import State
-from services.intake.incident.answers import queries
+from services.intake.case.handlers.confidentiality import wrap_with_secrecy_check
+from services.intake.case.handlers.later_words import add_reason
+from services.intake.case.lifecycle import guards
+from services.intake.case.model import validation
+from services.intake.case.model.expressions import IS_OPEN
+from services.intake.case.model.states import State
+from services.intake.case.model.tables import cases, merged_answer
+from services.intake.case.queries.cases import load_visible
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import load_for_command, save
+from services.intake.incident.answers import answering, queries, steps
+from services.intake.incident.answers.repository import Answer, Answers, SharedResult, SharedResults
+from services.intake.incident.answers.restorations import select_restored_at
 from services.intake.incident.models import incidents
 
 _BATCH_SIZE = 100
@@ -123,6 +124,15 @@ def _ask_batch(uow: UnitOfWork) -> int:
             uow.store(Answers).put(key, Answer(asked_at=asked_at))
             save(steps.ask(case, now=uow.now), uow)
     return len(locked)
+
+
+def answer_outcome(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
+    """Record the answer for a merged report. The reason for a rating is added to the report."""
+    receipt = answering.answer(command, uow)
+    if not (command.fixed and command.reason.strip()):
+        return receipt
+    addition = AddText(command_id=command.command_id, case_id=command.case_id, text=command.reason)
+    return wrap_with_secrecy_check(add_reason)(addition, uow)
 
 
 _OF_CASE = ((CaseStore, attrgetter("case_id")),)

@@ -1,11 +1,14 @@
 """Queries for the result that the reporter of a merged case sees, and for the callers to ring."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from datetime import datetime
+from uuid import UUID
 
 import sqlalchemy as sa
+from msgspec import UNSET
 from msgspec.structs import replace
+from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
@@ -13,26 +16,34 @@ from chassis.data.sql import Condition, bigint, equals, json_at, text_at
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.intake.outcome_queries import GetOutcome, GetOutcomeCaller, ListCallBacks
-from contracts.intake.views.cases import ReporterToCall
+from contracts.intake.views.cases import CaseSummary, ReporterToCall
 from contracts.intake.views.outcomes import CallersToAsk, CallerToAsk, MergedOutcome
 from contracts.vocabulary import Role
-from services.intake.case import models, reads
-from services.intake.case.authority import get_visibility
-from services.intake.case.case import Case
-from services.intake.case.disclosure import Access, find_disclosure
-from services.intake.case.errors import ReporterUnknown
-from services.intake.case.guards import REOPENING_PERIOD
+from services.intake.case.access.authority import get_visibility
+from services.intake.case.access.disclosure import Access, find_disclosure
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
 from services.intake.case.lists.conditions import is_taken_by
-from services.intake.case.lists.expressions import IS_CALL, IS_RELAYED
-from services.intake.case.outcome import steps
-from services.intake.case.outcome.models import merged_answer
-from services.intake.case.outcome.repository import OPEN_QUESTIONS, Answers, find_finish, load_shared_result
-from services.intake.case.queries import load_visible
-from services.intake.case.views import build_excerpt
+from services.intake.case.model import tables
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import ReporterUnknown
+from services.intake.case.model.expressions import IS_CALL, IS_RELAYED
+from services.intake.case.model.tables import merged_answer
+from services.intake.case.queries.cases import load_visible
+from services.intake.case.queries.views import build_excerpt
+from services.intake.case.store import reads
+from services.intake.incident.answers import steps
+from services.intake.incident.answers.repository import (
+    OPEN_QUESTIONS,
+    Answers,
+    find_awaiting_answer,
+    find_confirmed,
+    find_finish,
+    load_shared_result,
+)
 
 _PAGE = 20
 _ANSWERS = {"fixed": True, "not_fixed": False, "call": None}
-c = models.cases.c
+c = tables.cases.c
 HAS_CALLER = sa.and_(IS_RELAYED, json_at(c.absent, 0).is_(None))
 _TO_ASK = (
     OPEN_QUESTIONS.add_columns(merged_answer.c.attempts, sa.func.count().over())
@@ -135,3 +146,20 @@ def _build_caller_view(
         has_caller=steps.has_caller(case),
         attempts=tuple(datetime.fromisoformat(each["at"]) for each in attempts),
     )
+
+
+def add_answers(
+    connection: Connection, page: list[CaseSummary], cases: Mapping[UUID, Case], principal: Principal
+) -> list[CaseSummary]:
+    """Return a page in which the caller's merged reports name their incident, and ask whether it is fixed."""
+    asked = find_awaiting_answer(connection, cases.values(), principal.account)
+    confirmed = find_confirmed(connection, cases.values(), principal.account)
+    return [
+        replace(
+            each,
+            asks_if_fixed=each.case_id in asked or UNSET,
+            confirmed_fixed=each.case_id in confirmed or UNSET,
+            joined_incident=(each.mine and cases[each.case_id].current_incident) or UNSET,
+        )
+        for each in page
+    ]

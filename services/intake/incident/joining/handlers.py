@@ -18,19 +18,18 @@ from contracts.categories import Flag
 from contracts.intake.commands.corrections import LeaveIncident
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.incidents import IncidentState
-from services.intake.case import models
-from services.intake.case.advancing import Actor, Outcome
-from services.intake.case.case import Case
-from services.intake.case.correction_handlers import leave_master
-from services.intake.case.joining.attaching import attach
-from services.intake.case.joining.joining import find_incident_to_join
-from services.intake.case.joining.matching import match_incident, must_stay_separate, needs_manual_merge
-from services.intake.case.lists.expressions import IS_OPEN, has_flag
-from services.intake.case.persistence import load_for_command, save
-from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
-from services.intake.case.states import UNRESOLVED, By, Step
+from services.intake.case.handlers.corrections import leave_master
+from services.intake.case.lifecycle.advancing import Actor, Outcome
+from services.intake.case.model import tables
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_OPEN, has_flag
+from services.intake.case.model.states import UNRESOLVED, By, Step
 from services.intake.case.steps import restoring
+from services.intake.case.store.repository import CaseStore, StoredTimelines, Timeline
+from services.intake.case.store.saving import load_for_command, save
 from services.intake.incident.incident import Incident
+from services.intake.incident.joining.attaching import attach, find_incident_to_join
+from services.intake.incident.joining.matching import match_incident, must_stay_separate, needs_manual_merge
 from services.intake.incident.models import incident_log
 from services.intake.incident.repository import IncidentStore
 from services.intake.suggestion.suggesting import load_suggester
@@ -40,7 +39,7 @@ _AT_WORK = """
 WHERE state = 'open'
 OR (state = 'dismissed' AND EXISTS (SELECT FROM cases WHERE master_id = incident.incident_id))
 """
-c = models.cases.c
+c = tables.cases.c
 # A report may join while a change of the area is being saved.
 _OVERLAP = timedelta(minutes=1)
 _Decision = Callable[[Case, Incident, UnitOfWork], Outcome | None]

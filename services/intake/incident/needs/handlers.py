@@ -16,17 +16,20 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.needs import HelpDecision
 from contracts.vocabulary import Role
-from services.intake.case import danger_handlers, guards, later_word_handlers, validation
-from services.intake.case.advancing import Outcome
-from services.intake.case.authority import is_staff_for
-from services.intake.case.case import Case
-from services.intake.case.needs.repository import HelpRequests
-from services.intake.case.persistence import get_current_grid, load_for_command, save, take_case_number
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import UNRESOLVED
+from services.intake.case.access.authority import is_staff_for
+from services.intake.case.handlers import later_words
+from services.intake.case.lifecycle import guards
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import UNRESOLVED
 from services.intake.case.steps import later_danger
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.danger.recogniser import Recognition
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
+from services.intake.danger.handlers import confirm
+from services.intake.incident.needs.repository import HelpRequests
+from services.intake.recognition.recogniser import Recognition
 
 _NEEDS_HELP = "家里有人需要帮助。 Somebody at home needs help."
 
@@ -59,9 +62,9 @@ def _raise_danger(case: Case, text: str, uow: UnitOfWork) -> UUID:
     if danger is None:
         danger = case if case.state in UNRESOLVED else _report_apart(case, uow)
     if text:
-        later_word_handlers.add_text(AddText(command_id=uuid7(), case_id=danger.case_id, text=text), uow)
+        later_words.add_text(AddText(command_id=uuid7(), case_id=danger.case_id, text=text), uow)
     if danger.danger.status is not DangerStatus.CONFIRMED:
-        danger_handlers.confirm(ConfirmDanger(command_id=uuid7(), case_id=danger.case_id), uow)
+        confirm(ConfirmDanger(command_id=uuid7(), case_id=danger.case_id), uow)
     return danger.case_id
 
 

@@ -12,19 +12,23 @@ from chassis.features import SelectedTodos
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.intake.incident_queries import ListHelpRequests
+from contracts.intake.queries import GetReporterInDanger
+from contracts.intake.views.cases import ReporterToCall
 from contracts.intake.views.needs import HelpRequestList, HelpRequestView
 from contracts.procedures import CENTRE
 from contracts.todos import TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.authority import get_visibility, is_staff_for, may_see_location
-from services.intake.case.case import Case
-from services.intake.case.disclosure import Disclosure, find_disclosure, hide_unreadable
+from services.intake.case.access.authority import get_visibility, is_staff_for, may_see_location
+from services.intake.case.access.disclosure import Disclosure, find_disclosure, hide_unreadable
 from services.intake.case.lists.desks import build_listing
 from services.intake.case.lists.filters import Filters
-from services.intake.case.models import cases
-from services.intake.case.needs.repository import HelpRequest, HelpRequests, help_requests
-from services.intake.case.repository import CaseStore
-from services.intake.case.todos import select_cases
+from services.intake.case.model.case import Case
+from services.intake.case.model.tables import cases
+from services.intake.case.queries.cases import load_visible
+from services.intake.case.queries.todos import select_cases
+from services.intake.case.steps.reaching import get_reporter_in_danger
+from services.intake.case.store.repository import CaseStore
+from services.intake.incident.needs.repository import HelpRequest, HelpRequests, help_requests
 
 _REQUEST = help_requests.c
 _AT_THE_DOOR = Disclosure(exactly=True, held_words=False)
@@ -98,5 +102,19 @@ def _select_waiting(principal: Principal) -> Iterator[Query]:
     yield query.join(help_requests, _REQUEST.case_id == cases.c.case_id).where(_REQUEST.due_at.is_not(None))
 
 
-QUERIES = (answer(ListHelpRequests, list_help_requests),)
+def get_reporter_of_danger(
+    database: Database, principal: Principal, query: GetReporterInDanger
+) -> ReporterToCall:
+    """Return the reporter's account to staff who send or bring help in a danger.
+
+    Raises: NotFound, Forbidden, ForeignGrid, NoLiveDanger, ReporterUnknown, PhoneWithheld.
+    """
+    with database.reading() as connection:
+        case = load_visible(connection, principal, query.case_id).case
+        request = HelpRequests.find(connection, [case.case_id]).get(case.case_id)
+    account = get_reporter_in_danger(case, principal, awaits_help=bool(request and request.due_at))
+    return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
+
+
+QUERIES = (answer(ListHelpRequests, list_help_requests), answer(GetReporterInDanger, get_reporter_of_danger))
 TODOS = (SelectedTodos((TodoKind.HELP,), (Role.DISPATCHER,), _select_waiting),)

@@ -19,10 +19,8 @@ from contracts.intake.views.incident_page import IncidentCase, IncidentList, Inc
 from contracts.intake.views.incidents import IncidentLogKind, IncidentReceipt
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
-from services.intake.case import validation
-from services.intake.case.authority import get_department, get_visibility
-from services.intake.case.case import Case
-from services.intake.case.disclosure import (
+from services.intake.case.access.authority import get_department, get_visibility
+from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
     Access,
     Disclosure,
@@ -31,11 +29,13 @@ from services.intake.case.disclosure import (
     find_merged_disclosure,
     hide_unreadable,
 )
-from services.intake.case.joining.matching import must_stay_separate
-from services.intake.case.reads import find_case
-from services.intake.case.states import UNRESOLVED
-from services.intake.case.views import build_excerpt
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import UNRESOLVED
+from services.intake.case.queries.views import build_excerpt
+from services.intake.case.store.reads import find_case
 from services.intake.incident.incident import Incident
+from services.intake.incident.joining.matching import must_stay_separate
 from services.intake.incident.needs.queries import list_of_incident
 from services.intake.incident.overview import reads
 from services.intake.incident.repository import IncidentStore, find_incident, save_with_log_entry

@@ -11,14 +11,13 @@ from sqlalchemy import Connection
 from chassis.data.sql import Condition, Query, bigint, equals, equals_any, inline, json_at, text_at
 from contracts.intake.views.incident_page import IncidentBuilding, IncidentCounts, RecalledOrders
 from contracts.intake.views.incidents import IncidentLogEntry
-from services.intake.case.authority import Visibility
-from services.intake.case.case import Case
-from services.intake.case.joining.members import HOUSEHOLD, IS_UNCHECKED_GUEST, MAIN_ID, MEMBERS
-from services.intake.case.lists.expressions import DANGER_RANK, IS_CALL, IS_OPEN
-from services.intake.case.models import cases
-from services.intake.case.outcome.models import merged_answer
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import UNRESOLVED, State
+from services.intake.case.access.authority import Visibility
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import DANGER_RANK, IS_CALL, IS_OPEN
+from services.intake.case.model.states import UNRESOLVED, State
+from services.intake.case.model.tables import cases, merged_answer
+from services.intake.case.store.merged import HOUSEHOLD, IS_UNCHECKED_GUEST, MAIN_ID, MEMBERS
+from services.intake.case.store.repository import CaseStore
 from services.intake.incident.incident import Incident
 
 # The first sign of a failure may have been a danger, or a report in other words.

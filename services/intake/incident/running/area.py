@@ -11,8 +11,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid
 from contracts.intake.views.incidents import IncidentState
 from contracts.registry.events import Tier
-from services.intake.case.joining.targets import JoinTarget
 from services.intake.incident.incident import Incident
+from services.intake.incident.targets import JoinTarget
 from services.intake.reference.changes import GridChange, find_community_on
 from services.intake.reference.repository import PlaceStore, filter_valid_codes, list_grids
 

@@ -10,16 +10,16 @@ from chassis.data.working_years import WorkingYears
 from chassis.principal import SYSTEM
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
-from services.intake.case.case import Case
-from services.intake.case.outcome.haste import find_promised_day
-from services.intake.case.outcome.repository import list_unfixed
-from services.intake.case.outcome.several import get_place
-from services.intake.case.persistence import load_for_command, save
-from services.intake.case.reorganisation_handlers import move
-from services.intake.case.repository import CaseStore, Timeline
-from services.intake.case.states import STILL_OPEN, UNRESOLVED, State, Step
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, State, Step
 from services.intake.case.steps import return_visit
+from services.intake.case.store.repository import CaseStore, Timeline
+from services.intake.case.store.saving import load_for_command, save
+from services.intake.changes.places import move
 from services.intake.figures.merged_misses import keep_late_answer
+from services.intake.incident.answers.haste import find_promised_day
+from services.intake.incident.answers.repository import list_unfixed
+from services.intake.incident.answers.several import get_place
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import save_with_log_entry
 from services.intake.incident.running import restoring

@@ -22,16 +22,17 @@ from contracts.intake.incident_events import IncidentNews
 from contracts.intake.incident_queries import GetPublicIncident, ListIncidentProposals, ListPublicIncidents
 from contracts.intake.views.incidents import IncidentLogKind, IncidentReceipt, IncidentState, IncidentUpdate
 from contracts.vocabulary import Role
-from services.intake.case import guards, validation
-from services.intake.case.case import Case
-from services.intake.case.errors import PrivateCategory
-from services.intake.case.joining.supplies import infer_supply
-from services.intake.case.persistence import save
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import UNRESOLVED
+from services.intake.case.lifecycle import guards
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import PrivateCategory
+from services.intake.case.model.states import UNRESOLVED
 from services.intake.case.steps import triage
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import save
 from services.intake.incident.incident import Incident
 from services.intake.incident.joining.handlers import attach_confirmed
+from services.intake.incident.joining.supplies import infer_supply
 from services.intake.incident.repository import IncidentStore, save_with_log_entry
 from services.intake.incident.running import ending, overlaps, proposals, queries, restoring, steps
 from services.intake.incident.running.area import find_rival, require_area

@@ -5,7 +5,7 @@ from uuid import UUID
 
 from sqlalchemy import Connection
 
-from services.intake.case.outcome.households import count_households
+from services.intake.case.store.merged import count_households
 
 REUSED_FROM = 100
 REUSED_FOR = timedelta(seconds=15)

@@ -11,8 +11,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import uuid7
 from contracts.intake.incident_events import IncidentChanged, IncidentNews, IncidentTold
 from contracts.intake.views.incidents import IncidentState
-from services.intake.case.joining.members import MAIN_ID, MEMBERS
-from services.intake.case.models import cases, supporters
+from services.intake.case.model.tables import cases, supporters
+from services.intake.case.store.merged import MAIN_ID, MEMBERS
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore
 

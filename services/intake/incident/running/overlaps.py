@@ -14,12 +14,12 @@ from chassis.refusal import IllegalTransition, NotFound
 from contracts.intake.incident_events import IncidentNews, IncidentTold
 from contracts.intake.views.incidents import HeldOutage, IncidentLogKind, IncidentState, IncidentUpdate
 from contracts.vocabulary import Role
-from services.intake.case.joining.targets import list_open_incidents
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore, save_with_log_entry
 from services.intake.incident.running import ending, restoring
 from services.intake.incident.running.area import find_rival
 from services.intake.incident.running.notifications import notify_staff
+from services.intake.incident.targets import list_open_incidents
 
 _HELD = "范围内已有同类事件正在处置，暂未派单。 A like incident is running here, so no order has gone out."
 _ABSORBED = (

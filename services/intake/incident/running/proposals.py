@@ -33,19 +33,19 @@ from contracts.intake.views.incidents import (
     Supply,
 )
 from contracts.vocabulary import Role
-from services.intake.case.joining.members import HOUSEHOLD
-from services.intake.case.joining.subjects import Subject, find_subject
-from services.intake.case.joining.supplies import find_category_supply
-from services.intake.case.joining.targets import JoinTarget, list_open_incidents
-from services.intake.case.lists.expressions import IS_OPEN, MEANING, has_flag
-from services.intake.case.models import cases
-from services.intake.case.states import UNRESOLVED, By
+from services.intake.case.model.expressions import IS_OPEN, MEANING, has_flag
+from services.intake.case.model.states import UNRESOLVED, By
+from services.intake.case.model.tables import cases
+from services.intake.case.store.merged import HOUSEHOLD
 from services.intake.incident.incident import Incident
+from services.intake.incident.joining.subjects import Subject, find_subject
+from services.intake.incident.joining.supplies import find_category_supply
 from services.intake.incident.repository import list_current_incidents, save_with_log_entry
 from services.intake.incident.running import steps
 from services.intake.incident.running.area import load_area
 from services.intake.incident.running.notifications import notify_staff
 from services.intake.incident.running.overlaps import list_held
+from services.intake.incident.targets import JoinTarget, list_open_incidents
 from services.intake.reference.values import Category
 from services.intake.suggestion.suggesting import (
     Suggester,

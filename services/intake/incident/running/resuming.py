@@ -16,25 +16,25 @@ from chassis.data.sql import equals_any, inline
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from contracts.intake.views.incidents import IncidentState
-from services.intake.case.case import Case
-from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.joining.matching import match_incident
-from services.intake.case.joining.targets import OpenIncidents, list_open_incidents
-from services.intake.case.lists.expressions import IS_OPEN
-from services.intake.case.models import cases
-from services.intake.case.outcome.answering import is_by_guest
-from services.intake.case.outcome.rejoining import rejoin
-from services.intake.case.outcome.repository import OBJECTION_STANDS, list_objections, list_unfixed
-from services.intake.case.outcome.restorations import select_restored_at
-from services.intake.case.outcome.several import are_several, get_place
-from services.intake.case.persistence import save
-from services.intake.case.reads import find_case
-from services.intake.case.repository import CaseStore, Timeline
-from services.intake.case.states import UNRESOLVED, State
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_OPEN
+from services.intake.case.model.states import UNRESOLVED, State
+from services.intake.case.model.tables import cases
+from services.intake.case.store.reads import find_case
+from services.intake.case.store.repository import CaseStore, Timeline
+from services.intake.case.store.saving import save
+from services.intake.incident.answers.answering import is_by_guest
+from services.intake.incident.answers.rejoining import rejoin
+from services.intake.incident.answers.repository import OBJECTION_STANDS, list_objections, list_unfixed
+from services.intake.incident.answers.restorations import select_restored_at
+from services.intake.incident.answers.several import are_several, get_place
 from services.intake.incident.incident import Incident
+from services.intake.incident.joining.matching import match_incident
 from services.intake.incident.models import incidents
 from services.intake.incident.repository import IncidentStore
 from services.intake.incident.running import ending, restoring
+from services.intake.incident.targets import OpenIncidents, list_open_incidents
 from services.intake.suggestion.suggesting import load_suggester
 
 _DISPUTED = (

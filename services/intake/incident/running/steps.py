@@ -9,9 +9,9 @@ from chassis.data.store import Change, Store
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
-from services.intake.case.handlers import load_report_context
-from services.intake.case.persistence import save
+from services.intake.case.handlers.loop import load_report_context
 from services.intake.case.steps import reporting
+from services.intake.case.store.saving import save
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore, list_current_incidents, save_with_log_entry
 from services.intake.incident.running.notifications import announce, notify_staff

@@ -2,8 +2,8 @@
 
 from contracts.intake.commands.incidents import ChangeIncident
 from contracts.intake.views.incidents import Supply
-from services.intake.case.joining.supplies import find_stated_outage
 from services.intake.incident.incident import Incident
+from services.intake.incident.joining.supplies import find_stated_outage
 
 
 def correct_supply(incident: Incident, command: ChangeIncident) -> Supply:

@@ -15,8 +15,8 @@ from chassis.local_time import to_local_day
 from chassis.principal import SYSTEM
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.views.incidents import IncidentLogKind, IncidentState, IncidentUpdate
-from services.intake.case.case import Case
-from services.intake.case.repository import CaseStore
+from services.intake.case.model.case import Case
+from services.intake.case.store.repository import CaseStore
 from services.intake.incident.incident import Incident
 from services.intake.incident.repository import IncidentStore, list_current_incidents, save_with_log_entry
 from services.intake.incident.running import ending, restoring, steps

@@ -23,7 +23,7 @@ from contracts.intake.application_queries import GetCatalogue
 from contracts.intake.commands.applications import SaveCatalogueItem
 from contracts.intake.views.applications import Catalogue, CatalogueItem, CatalogueReceipt
 from contracts.vocabulary import Role
-from services.intake.case.validation import clean_text
+from services.intake.case.model.validation import clean_text
 from services.intake.reference.meanings import FIRST_MEANING, index_meanings
 from services.intake.reference.repository import CategoryStore, DepartmentStore, find_category, metadata
 from services.intake.reference.values import Category

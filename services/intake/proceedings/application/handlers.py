@@ -27,23 +27,22 @@ from contracts.intake.views.applications import Application, ApplicationList, Ap
 from contracts.intake.views.cases import CaseReceipt
 from contracts.procedures import Finding
 from contracts.vocabulary import Role, Urgency
-from services.intake.case import models
-from services.intake.case.case import Case
-from services.intake.case.disclosure import is_kept_from_session
-from services.intake.case.handlers import check_id_unused, load_report_context
-from services.intake.case.lists.expressions import IS_OPEN
-from services.intake.case.own_category import find_own_category
-from services.intake.case.permissions import is_window
-from services.intake.case.persistence import load_for_command, save
-from services.intake.case.records import get_application, get_decision
-from services.intake.case.repository import CaseStore, WaitStore
-from services.intake.case.states import UNRESOLVED
-from services.intake.case.time_limits import Wait
-from services.intake.danger.repository import get_recogniser
+from services.intake.case.access.disclosure import is_kept_from_session
+from services.intake.case.handlers.loop import check_id_unused, load_report_context
+from services.intake.case.lifecycle.permissions import is_window
+from services.intake.case.lifecycle.time_limits import Wait
+from services.intake.case.model import tables
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_OPEN
+from services.intake.case.model.proceeding import get_application, get_decision
+from services.intake.case.model.states import UNRESOLVED
+from services.intake.case.store.repository import CaseStore, WaitStore
+from services.intake.case.store.saving import find_own_category, load_for_command, save
 from services.intake.proceedings.application import catalogue, sending, steps
+from services.intake.recognition.repository import get_recogniser
 from services.intake.reference.repository import find_unknown_departments
 
-c = models.cases.c
+c = tables.cases.c
 _LISTED = CaseStore.select().where(c.proceeding.is_not(None)).order_by(c.reported_at.desc()).limit(500)
 
 

@@ -3,7 +3,7 @@
 from chassis.refusal import Invalid
 from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.procedures import Finding
-from services.intake.case.case import Case
+from services.intake.case.model.case import Case
 
 # What somebody may type who refuses without saying why.
 _BARE_REFUSALS = frozenset(

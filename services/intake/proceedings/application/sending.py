@@ -14,12 +14,13 @@ from contracts.intake.views.applications import Application, CatalogueItem, Pape
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, PersonPart
 from contracts.vocabulary import Evidence, Role, Urgency
-from services.intake.case import validation
-from services.intake.case.advancing import Outcome, advance, chain_step
-from services.intake.case.case import Case, Stage, add_documents, filter_new_evidence
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.records import get_application
-from services.intake.case.states import Step
+from services.intake.case.lifecycle.advancing import Outcome, advance, chain_step
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case, add_documents, filter_new_evidence
+from services.intake.case.model.proceeding import get_application
+from services.intake.case.model.states import Step
+from services.intake.case.model.values import Stage
 from services.intake.case.steps import reporting
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.proceedings.application import steps

@@ -18,15 +18,16 @@ from contracts.intake.views.cases import Channel
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, Conclusion, PersonPart
 from contracts.procedures import Finding
 from contracts.vocabulary import Role, Urgency
-from services.intake.case import validation
-from services.intake.case.absences import has_reporter_died, is_reporter_absent
-from services.intake.case.advancing import Actor, Outcome, advance, chain_step, describe_limit_end
-from services.intake.case.case import Case, Stage, add_documents
-from services.intake.case.guard_input import Implied
-from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.records import get_application, get_record
-from services.intake.case.states import State, Step
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, chain_step, describe_limit_end
+from services.intake.case.lifecycle.guard_input import Implied
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model import validation
+from services.intake.case.model.absence import has_reporter_died, is_reporter_absent
+from services.intake.case.model.case import Case, add_documents
+from services.intake.case.model.proceeding import get_application, get_record
+from services.intake.case.model.states import State, Step
+from services.intake.case.model.values import Stage
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext

@@ -6,8 +6,8 @@ from chassis.refusal import Invalid
 from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.intake.views.absences import AbsenceCause, CaseAbsence
 from contracts.procedures import AGREEMENTS, Finding
-from services.intake.case.absences import list_absent_subjects
-from services.intake.case.case import Case
+from services.intake.case.model.absence import list_absent_subjects
+from services.intake.case.model.case import Case
 
 _GRANTS = frozenset({Finding.APPROVED, Finding.UPHELD, Finding.PARTLY_UPHELD})
 

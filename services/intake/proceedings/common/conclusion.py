@@ -12,13 +12,20 @@ from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, Conclude
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS, Finding
-from services.intake.case import guards, validation
-from services.intake.case.absences import is_reporter_absent
-from services.intake.case.advancing import Actor, Outcome, advance, chain_step
-from services.intake.case.case import Case, Stage, add_documents
-from services.intake.case.permissions import authorize_actor, check_step, find_role, find_verifier_role
-from services.intake.case.records import add_worker, describe_correction, get_record
-from services.intake.case.states import SIX_STEPS, By, State, Step
+from services.intake.case.lifecycle import guards
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, chain_step
+from services.intake.case.lifecycle.permissions import (
+    authorize_actor,
+    check_step,
+    find_role,
+    find_verifier_role,
+)
+from services.intake.case.model import validation
+from services.intake.case.model.absence import is_reporter_absent
+from services.intake.case.model.case import Case, add_documents
+from services.intake.case.model.proceeding import add_worker, describe_correction, get_record
+from services.intake.case.model.states import SIX_STEPS, By, State, Step
+from services.intake.case.model.values import Stage
 from services.intake.case.steps import checking, return_visit
 
 FOLLOW_UP = "follow_up"

@@ -4,9 +4,9 @@ from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import NotFound
-from services.intake.case.case import Case
-from services.intake.case.disclosure import find_department_disclosure, find_disclosure
-from services.intake.case.persistence import load_for_command
+from services.intake.case.access.disclosure import find_department_disclosure, find_disclosure
+from services.intake.case.model.case import Case
+from services.intake.case.store.saving import load_for_command
 
 
 def load_for_caller(uow: UnitOfWork, case_id: UUID) -> Case:

@@ -14,13 +14,13 @@ from contracts.intake.views.cases import PersonsOfCase
 from contracts.intake.views.proceedings import PersonPart
 from contracts.procedures import CENTRE, Procedure
 from contracts.vocabulary import Role
-from services.intake.case import reads
-from services.intake.case.case import Case
-from services.intake.case.disclosure import Access, find_department_disclosure, find_disclosure
-from services.intake.case.own_category import is_responsible_for
-from services.intake.case.permissions import is_window
-from services.intake.case.states import STILL_OPEN
+from services.intake.case.access.disclosure import Access, find_department_disclosure, find_disclosure
+from services.intake.case.lifecycle.permissions import is_window
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import STILL_OPEN
 from services.intake.case.steps.reaching import is_kept_from_department
+from services.intake.case.store import reads
+from services.intake.case.store.reads import is_responsible_for
 
 _WITH_PERSONS = frozenset({Procedure.APPLICATION, Procedure.DISPUTE, Procedure.PETITION})
 

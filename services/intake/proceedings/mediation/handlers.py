@@ -14,19 +14,19 @@ from contracts.intake.commands.mediation import OpenMediation, RecordDispute, Re
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.handlers import check_id_unused, load_report_context
-from services.intake.case.other_parties import mark_danger
-from services.intake.case.persistence import get_current_grid, save, take_case_number
-from services.intake.case.records import get_mediation
-from services.intake.case.repository import CaseStore
+from services.intake.case.handlers.loop import check_id_unused, load_report_context
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_mediation
+from services.intake.case.model.validation import clean_text
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.case.validation import clean_text
-from services.intake.danger.recogniser import Recognition
-from services.intake.danger.repository import get_recogniser
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import get_current_grid, save, take_case_number
 from services.intake.proceedings.common.loading import load_for_caller
 from services.intake.proceedings.mediation import steps, violence
+from services.intake.proceedings.mediation.other_parties import mark_danger
+from services.intake.recognition.recogniser import Recognition
+from services.intake.recognition.repository import get_recogniser
 from services.intake.reference.repository import find_category_serving
 
 

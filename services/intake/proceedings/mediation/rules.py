@@ -9,10 +9,10 @@ from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.intake.views.mediation import Mediation
 from contracts.procedures import AGREEMENTS, STAFF, Procedure
 from contracts.vocabulary import Role
-from services.intake.case.case import Case
-from services.intake.case.procedure_guards import check_consent
-from services.intake.case.records import get_mediation, get_record
-from services.intake.case.states import State
+from services.intake.case.lifecycle.procedure_guards import check_consent
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_mediation, get_record
+from services.intake.case.model.states import State
 
 
 def get_visible_part(case: Case, principal: Principal) -> Mediation | None:

@@ -22,13 +22,14 @@ from contracts.intake.views.mediation import Mediation, MediationMeeting, PartyC
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, PersonPart
 from contracts.procedures import Finding, Procedure
 from contracts.vocabulary import Role
-from services.intake.case import guards, validation
-from services.intake.case.advancing import Actor, Outcome, advance, chain_step
-from services.intake.case.case import Case
-from services.intake.case.guard_input import Implied, Meeting
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.records import add_worker, get_mediation, get_record
-from services.intake.case.states import Step
+from services.intake.case.lifecycle import guards
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, chain_step
+from services.intake.case.lifecycle.guard_input import Implied, Meeting
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import add_worker, get_mediation, get_record
+from services.intake.case.model.states import Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext

@@ -9,15 +9,15 @@ from msgspec.structs import replace
 
 from contracts.intake.views.cases import Redaction
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.case.advancing import Outcome, chain_step
-from services.intake.case.case import Case
-from services.intake.case.categorising import copy_category
-from services.intake.case.four_eyes import Interests
-from services.intake.case.states import By
-from services.intake.case.steps import danger, splitting
+from services.intake.case.lifecycle.advancing import Outcome, chain_step
+from services.intake.case.model.case import Case
+from services.intake.case.model.categorising import copy_category
+from services.intake.case.model.states import By
+from services.intake.case.model.values import Interests
+from services.intake.case.steps import alarms, splitting
 from services.intake.case.steps.classification import classify_by_rule
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.danger.recogniser import Recognition
+from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Category
 
 # What the police read until a dispatcher has written more.
@@ -53,7 +53,7 @@ def report(
         redaction = Redaction(text=FOR_POLICE)
         case = replace(case, **copy_category(category), redaction=redaction)
     reported = splitting.record_second(
-        danger.flag_report(case, found, now=now), dispute, second.grid, (), now=now
+        alarms.flag_report(case, found, now=now), dispute, second.grid, (), now=now
     )
     if category is None:
         return reported

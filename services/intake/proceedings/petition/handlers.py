@@ -19,20 +19,20 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.petitions import OpenPetition, OpenPetitions
 from contracts.limits import EXCERPT_CHARACTERS, MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE, Procedure
-from services.intake.case import reads
-from services.intake.case.advancing import Actor
-from services.intake.case.case import Case
-from services.intake.case.disclosure import find_department_disclosure, find_disclosure
-from services.intake.case.lifecycle import Row
-from services.intake.case.lists.expressions import IS_OPEN, PROCEDURE
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.persistence import get_current_grid, load_for_command, save, take_case_number
-from services.intake.case.records import get_petition
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import State, Step
-from services.intake.case.steps import danger, splitting
-from services.intake.danger.repository import get_recogniser
+from services.intake.case.access.disclosure import find_department_disclosure, find_disclosure
+from services.intake.case.lifecycle.advancing import Actor
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_OPEN, PROCEDURE
+from services.intake.case.model.proceeding import get_petition
+from services.intake.case.model.states import State, Step
+from services.intake.case.steps import alarms, splitting
+from services.intake.case.store import reads
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
 from services.intake.proceedings.petition import rules, steps
+from services.intake.recognition.repository import get_recogniser
 from services.wording import fit_text
 
 _OPEN = CaseStore.select().where(IS_OPEN, inline(Procedure.PETITION) == PROCEDURE)
@@ -68,7 +68,7 @@ def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> 
     grid = get_current_grid(uow, case)
     request = splitting.SecondCase(review_id, take_case_number(uow, grid.district), grid, text)
     review = steps.build_review_case(case, actor, request, answer=_load_written_answer(case, uow))
-    review = danger.flag_report(review, get_recogniser(uow).recognise(text), now=uow.now)
+    review = alarms.flag_report(review, get_recogniser(uow).recognise(text), now=uow.now)
     if case.state is not State.ARCHIVED:
         save(steps.note_review(case, row, actor, review), uow)
     save(splitting.record_second(review, case, grid, splitting.list_report_evidence(case), now=uow.now), uow)

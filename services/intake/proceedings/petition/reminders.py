@@ -11,17 +11,17 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
-from services.intake.case.advancing import Actor
-from services.intake.case.case import Case
-from services.intake.case.guard_input import GuardInput
-from services.intake.case.lifecycle import CASE
-from services.intake.case.lists.expressions import IS_OPEN, PROCEDURE
-from services.intake.case.models import cases
-from services.intake.case.persistence import save
-from services.intake.case.records import get_petition
-from services.intake.case.repository import CaseStore
-from services.intake.case.states import By, Step
-from services.intake.case.time_limits import compute_end_of_day
+from services.intake.case.lifecycle.advancing import Actor
+from services.intake.case.lifecycle.guard_input import GuardInput
+from services.intake.case.lifecycle.table import CASE
+from services.intake.case.lifecycle.time_limits import compute_end_of_day
+from services.intake.case.model.case import Case
+from services.intake.case.model.expressions import IS_OPEN, PROCEDURE
+from services.intake.case.model.proceeding import get_petition
+from services.intake.case.model.states import By, Step
+from services.intake.case.model.tables import cases
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.saving import save
 from services.intake.proceedings.petition import rules, steps
 
 _REMIND_AFTER = timedelta(days=10)

@@ -11,9 +11,9 @@ from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.intake.views.petitions import Petition
 from contracts.procedures import CENTRE, Procedure
 from contracts.vocabulary import Urgency
-from services.intake.case.case import Case
-from services.intake.case.records import get_petition, get_record
-from services.intake.case.states import UNRESOLVED, State
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_petition, get_record
+from services.intake.case.model.states import UNRESOLVED, State
 
 # 信访工作条例 23 and 34 to 36.
 NOTICE_WITHIN, ANSWER_WITHIN, REVIEW_WITHIN = timedelta(days=15), timedelta(days=60), timedelta(days=30)

@@ -14,14 +14,14 @@ from contracts.intake.views.proceedings import CaseProceeding
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.vocabulary import Card
-from services.intake.case import recusal
-from services.intake.case.advancing import Actor, Outcome, advance
-from services.intake.case.case import Case
-from services.intake.case.categorising import CATEGORY_FIELDS
-from services.intake.case.lifecycle import Row
-from services.intake.case.permissions import check_timer_step
-from services.intake.case.records import get_petition, get_record
-from services.intake.case.states import By, Step
+from services.intake.case.lifecycle import procedure_guards
+from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
+from services.intake.case.lifecycle.permissions import check_timer_step
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model.case import Case
+from services.intake.case.model.categorising import CATEGORY_FIELDS
+from services.intake.case.model.proceeding import get_petition, get_record
+from services.intake.case.model.states import By, Step
 from services.intake.case.steps.splitting import SecondCase, build_second_case
 from services.intake.proceedings.petition import rules
 from services.wording import fit_text
@@ -33,7 +33,7 @@ def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
     Raises: Conflict, Invalid.
     """
     petition, today = get_petition(case), to_local_day(actor.now)
-    recusal.check_reviewers(case, [case.lead])
+    procedure_guards.check_reviewers(case, [case.lead])
     leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
     if case.traits.has(Flag.BACKLOG) and not leader:
         raise Invalid("a backlog case needs a responsible leader; name the post", field="leader_post")

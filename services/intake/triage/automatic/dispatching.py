@@ -13,12 +13,12 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from contracts.intake.views.automatic import AutomaticSetting
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.joining.joining import find_incident_to_join
-from services.intake.case.persistence import save
-from services.intake.case.repository import CaseStore, StoredTimelines, Timeline
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.case import Case
 from services.intake.case.steps.classification import classify_automatically
+from services.intake.case.store.repository import CaseStore, StoredTimelines, Timeline
+from services.intake.case.store.saving import save
+from services.intake.incident.joining.attaching import find_incident_to_join
 from services.intake.note.repository import load_notes
 from services.intake.reference.repository import DepartmentStore, find_category
 from services.intake.suggestion.suggesting import Suggester, get_suggester

@@ -11,7 +11,7 @@ from sqlalchemy.dialects.postgresql import UUID as ID
 
 from chassis.data.table_store import TableStore
 from contracts.intake.views.automatic import AutomaticCase, AutomaticSetting
-from services.intake.case.case import Case
+from services.intake.case.model.case import Case
 
 metadata = sa.MetaData()
 settings = sa.Table(

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from math import comb
 
-from services.intake.case.advancing import Entry
-from services.intake.case.case import Case
-from services.intake.case.states import Step
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import Step
 
 # The short window notices a sudden drop; the long one a slight drop, and corrections that come late.
 SHORT_WINDOW, LONG_WINDOW = 50, 500

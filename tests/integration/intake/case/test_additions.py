@@ -14,7 +14,7 @@ from contracts.intake.events import CasePlaceCorrected
 from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEvidence, ListNearbyCases
 from contracts.intake.views.cases import NearbyCase
 from contracts.vocabulary import Building, ChosenPlace, Evidence, MediaKind, Name, Point
-from services.intake.case import queries
+from services.intake.case.queries.cases import get_case, get_timeline, list_cases, list_evidence
 from services.intake.figures.projection import project_all
 from services.intake.triage.nearby import list_nearby_cases
 from tests.integration.intake.district import (
@@ -51,11 +51,11 @@ def test_files_that_follow_belong_to_the_case_and_stand_on_its_timeline(intake: 
     assert [receipt(each).state for each in intake.ask(*asked)] == ["answered"] * 3
     (stranger,) = intake.ask((msgspec.structs.replace(asked[0][0], command_id=uuid4()), NEIGHBOUR))
     assert code_of(stranger) == "forbidden"
-    listed = queries.list_evidence(intake.database, RESIDENT, ListEvidence(case_id=case.case_id)).items
+    listed = list_evidence(intake.database, RESIDENT, ListEvidence(case_id=case.case_id)).items
     assert [(each.media_id, each.stage) for each in listed[-3:]] == [
         (video.media_id, stage) for video, stage in zip(videos, ("report", "check", "result"), strict=True)
     ]
-    entries = queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries
+    entries = get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries
     assert [(each.step, each.role, each.detail["files"]) for each in entries[-3:]] == [
         ("add_evidence", role, "1") for role in ("reporter", "grid_worker", "department")
     ]
@@ -67,9 +67,9 @@ def test_a_chosen_building_is_stored_and_found_by_its_name(intake: Intake) -> No
     building = Building(code="c02-g01-s05", name=Name(zh="四矿小区5号楼", en="Mine 4, building 5"))
     place = ChosenPlace(grid="c02-g01", building=building, name=building.name.zh)
     intake.ask((a_correction(case, building=building.code, found_place=place), DISPATCHER))
-    view = queries.get_case(intake.database, DISPATCHER, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, DISPATCHER, GetCase(case_id=case.case_id))
     assert (view.grid, view.building) == ("c02-g01", building)
-    found = queries.list_cases(intake.database, DISPATCHER, ListCases(q="四矿小区5号楼")).items
+    found = list_cases(intake.database, DISPATCHER, ListCases(q="四矿小区5号楼")).items
     assert [each.case_id for each in found] == [case.case_id]
 
 
@@ -85,12 +85,12 @@ def test_a_case_that_was_put_right_is_found_by_its_new_place_and_by_whoever_work
     }
     (done,) = intake.ask((a_correction(case, **fields), WORKER))
     assert receipt(done).state == "answered"
-    view = queries.get_case(intake.database, other, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, other, GetCase(case_id=case.case_id))
     assert (view.community, view.grid, view.address, view.point) == ("c02", *fields.values())
     for found in (ListCases(q="矿山路"), ListCases(grid="c02-g01"), ListCases(state="answered")):
-        items = queries.list_cases(intake.database, other, found).items
+        items = list_cases(intake.database, other, found).items
         assert [each.case_id for each in items] == [case.case_id]
-    assert queries.list_cases(intake.database, WORKER, ListCases()).items == ()
+    assert list_cases(intake.database, WORKER, ListCases()).items == ()
     (event,) = [each for each in intake.emitted(case.case_id) if each.type == CasePlaceCorrected.type]
     assert "矿山路" not in repr(event)
     assert not says_degrees(repr(event), "113.5")
@@ -121,7 +121,7 @@ def test_a_neighbour_finds_what_is_reported_already_and_joins_it(intake: Intake)
         assert receipt(intake.ask((joining, NEIGHBOUR))[0]).version == 3
     assert (near(NEIGHBOUR).supporters, near(NEIGHBOUR).mine, near(RESIDENT).mine) == (1, True, True)
     assert kinds(intake, case) == ["reported", "classified", "supported"]
-    view = queries.get_case(intake.database, NEIGHBOUR, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, NEIGHBOUR, GetCase(case_id=case.case_id))
     assert (view.supporters, view.address, view.evidence) == (1, None, ())
     with pytest.raises(Forbidden):
         list_nearby_cases(intake.database, OFFICER, ListNearbyCases(grid="c01-g01"))
@@ -133,7 +133,7 @@ def test_a_check_that_was_made_offline_counts_from_then(intake: Intake) -> None:
     move_clock(intake, timedelta(hours=5))
     (checked,) = intake.ask((a_check(case, done_at=done_at), WORKER))
     assert receipt(checked).state == "checked"
-    entry = queries.get_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries[-1]
+    entry = get_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries[-1]
     assert (entry.at, entry.detail["done_at"]) == (done_at, done_at.isoformat())
     arrived = datetime.fromisoformat(entry.detail["received_at"])
     assert timedelta(hours=4) < arrived - done_at < timedelta(hours=5)
@@ -151,7 +151,7 @@ def test_a_report_without_a_grid_is_stored_once_even_if_another_grid_is_found_fo
         )
     )
     assert first == moved == lost
-    view = queries.get_case(intake.database, RESIDENT, GetCase(case_id=receipt(first).case_id))
+    view = get_case(intake.database, RESIDENT, GetCase(case_id=receipt(first).case_id))
     assert view.grid == "c01-g01"
     (unclear,) = intake.ask((a_report(grid=UNSET), RESIDENT))
     assert code_of(unclear) == "place_unclear"
@@ -166,10 +166,7 @@ def test_a_report_that_names_two_matters_becomes_two_cases_that_are_both_counted
     assert receipt(intake.ask((command, DISPATCHER))[0]) == second
     assert (second.case_id, second.state) == (command.second_id, "reported")
     assert second.number != case.number
-    views = [
-        queries.get_case(intake.database, DISPATCHER, GetCase(case_id=each.case_id))
-        for each in (case, second)
-    ]
+    views = [get_case(intake.database, DISPATCHER, GetCase(case_id=each.case_id)) for each in (case, second)]
     assert [each.split_with for each in views] == [(second.case_id,), (case.case_id,)]
     assert views[0].due_at == views[1].due_at
     assert views[0].reported_at == views[1].reported_at

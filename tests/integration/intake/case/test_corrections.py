@@ -27,10 +27,19 @@ from contracts.intake.queries import (
 )
 from contracts.intake.views.cases import CaseReceipt, CaseView, PageOrder
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case import queries, timers
-from services.intake.case.errors import PhoneWithheld
-from services.intake.case.lists.own_reports import list_own_reports
-from services.intake.case.states import STILL_OPEN, State
+from services.intake.case import timers
+from services.intake.case.model.errors import PhoneWithheld
+from services.intake.case.model.states import STILL_OPEN, State
+from services.intake.case.queries.cases import (
+    get_caller_to_ask,
+    get_case,
+    get_evidence,
+    list_cases,
+    list_evidence,
+    list_excerpts,
+)
+from services.intake.case.queries.own_reports import list_own_reports
+from services.intake.incident.needs.queries import get_reporter_of_danger
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -62,7 +71,7 @@ def take(intake: Intake, command: Any, by: Principal = DISPATCHER) -> CaseReceip
 
 
 def view(intake: Intake, case: CaseReceipt, by: Principal = DISPATCHER) -> CaseView:
-    return queries.get_case(intake.database, by, GetCase(case_id=case.case_id))
+    return get_case(intake.database, by, GetCase(case_id=case.case_id))
 
 
 def change(intake: Intake, statement: str) -> None:
@@ -114,7 +123,7 @@ def test_every_open_state_appears_with_its_due_time_in_the_list_of_whoever_must_
     assert {state for state, _, _ in WAYS} == STILL_OPEN
     for state, owner, way in WAYS:
         case = way(intake)
-        page = queries.list_cases(intake.database, owner, ListCases(state=state, order=PageOrder.DUE))
+        page = list_cases(intake.database, owner, ListCases(state=state, order=PageOrder.DUE))
         (line,) = (each for each in page.items if each.case_id == case.case_id)
         assert line.due_at is not None, state
         role = {None: "department", "reporter": "resident"}.get(line.waits_for, line.waits_for)
@@ -123,9 +132,9 @@ def test_every_open_state_appears_with_its_due_time_in_the_list_of_whoever_must_
 
 def test_a_returned_case_is_listed_by_its_due_time_which_its_excerpt_has_too(intake: Intake) -> None:
     running, returned = ordered(intake), ordered(intake, WorkOrderReturned)
-    page = queries.list_cases(intake.database, DISPATCHER, ListCases(order=PageOrder.DUE))
+    page = list_cases(intake.database, DISPATCHER, ListCases(order=PageOrder.DUE))
     assert [each.case_id for each in page.items] == [returned.case_id, running.case_id]
-    found = queries.list_excerpts(
+    found = list_excerpts(
         intake.database, DISPATCHER, ListExcerpts(case_ids=(running.case_id, returned.case_id))
     )
     assert {each.redirect_by for each in found.items} == {None, page.items[0].due_at}
@@ -193,12 +202,12 @@ def test_a_department_gets_the_files_of_reports_while_they_are_merged_and_not_co
         take(intake, a_merging(case, into))
 
     def assert_gets(by: Principal, *files: Evidence) -> None:
-        listing = queries.list_evidence(intake.database, by, ListEvidence(case_id=main.case_id))
+        listing = list_evidence(intake.database, by, ListEvidence(case_id=main.case_id))
         assert [each.media_id for each in listing.items] == [each.media_id for each in files]
         for file in (photo, sound, secret):
             query = GetEvidence(case_id=main.case_id, media_id=file.media_id)
             with nullcontext() if file in files else pytest.raises(NotFound):
-                assert queries.get_evidence(intake.database, by, query) == file
+                assert get_evidence(intake.database, by, query) == file
 
     assert_gets(OFFICER, PHOTO, photo, sound)
     assert_gets(RESIDENT, PHOTO)
@@ -210,10 +219,10 @@ def test_a_department_gets_the_files_of_reports_while_they_are_merged_and_not_co
 
 def test_only_a_dispatcher_may_ring_the_reporter_of_a_confidential_danger(intake: Intake) -> None:
     asked = GetReporterInDanger(case_id=reported(intake, confidential=True, danger=True).case_id)
-    found = queries.get_reporter_of_danger(intake.database, DISPATCHER, asked)
+    found = get_reporter_of_danger(intake.database, DISPATCHER, asked)
     assert (found.account_id, found.confidential) == (RESIDENT.account, True)
     with pytest.raises(PhoneWithheld):
-        queries.get_reporter_of_danger(intake.database, WORKER, asked)
+        get_reporter_of_danger(intake.database, WORKER, asked)
 
 
 def test_a_merge_in_the_same_batch_keeps_its_main_case_from_being_withdrawn(intake: Intake) -> None:
@@ -238,7 +247,7 @@ def test_a_report_taken_at_the_window_does_not_lapse_over_a_question(
     for case in (taken, own):
         take(intake, a_question(case))
     with pytest.raises(PhoneWithheld):
-        queries.get_caller_to_ask(intake.database, DISPATCHER, GetCallerWithQuestion(case_id=own.case_id))
+        get_caller_to_ask(intake.database, DISPATCHER, GetCallerWithQuestion(case_id=own.case_id))
     move_clock(intake, timedelta(days=14))
     timers.enforce_all_limits(intake.database)
     assert [view(intake, each).state for each in (taken, own)] == ["reported", "cancelled"]
@@ -253,9 +262,7 @@ def test_added_words_are_stored_and_a_removed_photo_is_served_no_more(intake: In
         "旁边那盏也不亮"
     ] * 2
     with pytest.raises(NotFound):
-        queries.get_evidence(
-            intake.database, OFFICER, GetEvidence(case_id=case.case_id, media_id=PHOTO.media_id)
-        )
+        get_evidence(intake.database, OFFICER, GetEvidence(case_id=case.case_id, media_id=PHOTO.media_id))
 
 
 def test_cases_that_were_stored_without_an_owner_get_one(intake: Intake) -> None:

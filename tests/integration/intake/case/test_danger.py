@@ -10,11 +10,11 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
 from contracts.intake.queries import GetDangerRules, ListCases, ListDangers, TryDangerRules
 from contracts.intake.views.danger import DangerRule
-from services.intake.case.danger_handlers import list_dangers
-from services.intake.case.danger_timers import confirm_all_overdue
-from services.intake.case.queries import list_cases
-from services.intake.danger.defaults import load_default_rules
-from services.intake.danger.handlers import get_rules, try_rules
+from services.intake.case.queries.cases import list_cases
+from services.intake.danger.handlers import list_dangers
+from services.intake.danger.rule_handlers import get_rules, try_rules
+from services.intake.danger.timers import confirm_all_overdue
+from services.intake.recognition.defaults import load_default_rules
 from tests.integration.intake.district import (
     DISPATCHER,
     INSPECTOR,

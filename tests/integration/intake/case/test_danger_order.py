@@ -13,9 +13,9 @@ from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.danger import StateDanger
 from contracts.intake.queries import ListCases, ListDangers, ListTriage
 from contracts.intake.views.cases import PageOrder
-from services.intake.case.danger_handlers import list_dangers
-from services.intake.case.queries import list_cases
-from services.intake.case.reads import find_cases
+from services.intake.case.queries.cases import list_cases
+from services.intake.case.store.reads import find_cases
+from services.intake.danger.handlers import list_dangers
 from services.intake.triage.automatic.rules import needs_dispatcher
 from services.intake.triage.desk import list_triage
 from tests.integration.intake.case.test_escalation import DESCRIBED, GAS

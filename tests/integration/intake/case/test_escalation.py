@@ -8,10 +8,10 @@ from contracts.intake.commands.danger import DismissDanger, SaveDutyList, StateD
 from contracts.intake.queries import GetDutyList, GetOverview, ListCases, ListDangers
 from contracts.intake.views.danger import DutyLevel
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.danger_handlers import list_dangers
-from services.intake.case.danger_timers import alert_for_all_unheard, escalate_all
-from services.intake.case.queries import list_cases
+from services.intake.case.queries.cases import list_cases
 from services.intake.danger.duty_list import get_list
+from services.intake.danger.handlers import list_dangers
+from services.intake.danger.timers import alert_for_all_unheard, escalate_all
 from services.intake.overview.queries import get_overview
 from tests.integration.intake.district import (
     DISPATCHER,

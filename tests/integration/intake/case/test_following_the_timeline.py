@@ -2,7 +2,7 @@ from collections.abc import Sequence
 from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.case.timeline_feed import Window, list_changed_case_ids
+from services.intake.case.store.timeline_feed import Window, list_changed_case_ids
 from services.intake.figures.repository import FOLLOWER
 from tests.integration.intake.district import WORKER, a_report
 from tests.integration.intake.running import Intake

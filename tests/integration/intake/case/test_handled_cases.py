@@ -10,7 +10,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case.lists import department_search
+from services.intake.case.queries import department_search
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

@@ -10,8 +10,8 @@ from contracts.intake.commands.corrections import AddText
 from contracts.intake.queries import GetTimeline
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case import queries
-from services.intake.case.danger_timers import confirm_all_overdue
+from services.intake.case.queries.cases import get_timeline
+from services.intake.danger.timers import confirm_all_overdue
 from tests.integration.intake.case.test_corrections import change, checked, escalated, take, view
 from tests.integration.intake.case.test_danger import GAS, listed, saving
 from tests.integration.intake.district import (
@@ -50,9 +50,7 @@ def merged(intake, **main):
 
 
 def last_detail(intake, case):
-    return (
-        queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].detail
-    )
+    return get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].detail
 
 
 @pytest.mark.parametrize("way", [repaired_leak, checked, escalated, closed, refused, merged])

@@ -10,8 +10,10 @@ from contracts.dispatch.events import WorkOrderSigned
 from contracts.intake.events import CaseReminded, CaseReporterAsked
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case import queries, repository, timers
-from services.intake.case.time_limits import Wait
+from services.intake.case import timers
+from services.intake.case.lifecycle.time_limits import Wait
+from services.intake.case.queries.cases import get_case, get_timeline, list_cases
+from services.intake.case.store import repository
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -98,7 +100,7 @@ def test_the_question_tells_until_when_an_answer_is_awaited(intake: Intake) -> N
     case = reported(intake, category=None)
     intake.ask((a_question(case), DISPATCHER))
     event = msgspec.json.decode(intake.emitted(case.case_id)[-1].data, type=CaseReporterAsked)
-    view = queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
     assert event.due_at == view.due_at == the_wait(intake, case).due_at
 
 
@@ -119,12 +121,12 @@ def test_a_yellow_and_a_red_card_are_shown_once_each_at_their_time(intake: Intak
         ("red", "answered", "grid_worker"),
     ]
     assert {each.due_at for each in shown} == {wait.due_at}
-    view = queries.get_case(intake.database, WORKER, GetCase(case_id=case.case_id))
-    (item,) = queries.list_cases(intake.database, WORKER, ListCases()).items
+    view = get_case(intake.database, WORKER, GetCase(case_id=case.case_id))
+    (item,) = list_cases(intake.database, WORKER, ListCases()).items
     assert (view.state, view.card, view.due_at) == ("answered", "red", wait.due_at)
     assert (item.card, item.waits_for, item.due_at) == ("red", "grid_worker", wait.due_at)
     assert [event.sequence for event in intake.emitted(case.case_id)] == list(range(1, 7))
-    entries = queries.get_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries
+    entries = get_timeline(intake.database, WORKER, GetTimeline(case_id=case.case_id)).entries
     assert [entry.detail["card"] for entry in entries if entry.step == "remind"] == ["yellow", "red"]
 
 
@@ -157,7 +159,7 @@ def test_what_nobody_explains_is_cancelled_when_the_time_is_over(intake: Intake)
     move_clock_to(intake, due_at + SECOND)
     assert timers.enforce_limits(intake.database) == 1
     assert [each.card for each in reminders(intake, case)] == ["yellow"]
-    view = queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
     assert (view.state, view.cancelled_for, view.due_at) == ("cancelled", "no_answer", None)
     assert waits(intake) == {}
     assert code_of(intake.ask((an_answer(case), RESIDENT))[0]) == "illegal_transition"

@@ -9,16 +9,17 @@ from sqlalchemy import Connection
 
 from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderRecalled
-from contracts.intake.queries import (
-    GetCase,
-    GetEvidence,
-    GetTimeline,
-    ListCases,
-    ListEvidence,
-    ListExcerpts,
-)
+from contracts.intake.queries import GetCase, GetEvidence, GetTimeline, ListCases, ListEvidence, ListExcerpts
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case import queries
+from services.intake.case.queries.cases import (
+    count_open_by_state,
+    get_case,
+    get_evidence,
+    get_timeline,
+    list_cases,
+    list_evidence,
+    list_excerpts,
+)
 from services.intake.case.steps import merging
 from tests.integration.intake.district import (
     CLERK,
@@ -76,49 +77,45 @@ def lock(connection: Connection, case_id: UUID) -> None:
 def test_a_merged_case_goes_on_as_its_master_and_its_order_is_recalled_late(intake: Intake) -> None:
     master, case = reported(intake, NEIGHBOUR), reported(intake)
     assert merge(intake, case, master).state == "merged"
-    view = queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
     assert (view.master_id, view.due_at) == (master.case_id, None)
     assert kinds(intake, case) == ["reported", "classified", "merged"]
     intake.tell("dispatch", an_order(WorkOrderRecalled, case, case.case_id))
-    assert queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].late
-    assert sum(number for _, _, number in queries.count_open_by_state(intake.database)) == 1
+    assert get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id)).entries[-1].late
+    assert sum(number for _, _, number in count_open_by_state(intake.database)) == 1
 
 
 def test_who_reported_the_merged_case_reads_the_master_but_not_where_and_by_whom(intake: Intake) -> None:
     master, case = reported(intake, NEIGHBOUR, category=None), reported(intake)
     intake.ask((a_question(master), DISPATCHER), (an_answer(master), NEIGHBOUR))
     with pytest.raises(NotFound):
-        queries.get_case(intake.database, RESIDENT, GetCase(case_id=master.case_id))
+        get_case(intake.database, RESIDENT, GetCase(case_id=master.case_id))
     merge(intake, case, master)
-    view = queries.get_case(intake.database, RESIDENT, GetCase(case_id=master.case_id))
+    view = get_case(intake.database, RESIDENT, GetCase(case_id=master.case_id))
     assert (view.supporters, view.mine, view.address, view.point) == (1, False, None, None)
     assert (view.question, view.answer, view.evidence) == (None, None, ())
     query = ListExcerpts(case_ids=(master.case_id,))
-    (excerpt,) = queries.list_excerpts(intake.database, RESIDENT, query).items
+    (excerpt,) = list_excerpts(intake.database, RESIDENT, query).items
     assert (excerpt.excerpt, excerpt.address, excerpt.picture) == (view.text, None, None)
-    listed = queries.list_cases(intake.database, RESIDENT, ListCases(state="reported")).items
+    listed = list_cases(intake.database, RESIDENT, ListCases(state="reported")).items
     assert [(each.case_id, each.address, each.picture) for each in listed] == [(master.case_id, None, None)]
     assert NEIGHBOUR.subject not in repr(view)
-    entries = queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=master.case_id)).entries
+    entries = get_timeline(intake.database, RESIDENT, GetTimeline(case_id=master.case_id)).entries
     assert [entry.step for entry in entries] == ["report", "ask_reporter", "answer_question"]
     assert "公交站" not in repr(entries)
     with pytest.raises(NotFound):
-        queries.get_case(intake.database, THIRD, GetCase(case_id=master.case_id))
+        get_case(intake.database, THIRD, GetCase(case_id=master.case_id))
     with pytest.raises(NotFound):
-        queries.get_evidence(
-            intake.database, RESIDENT, GetEvidence(case_id=master.case_id, media_id=PHOTO.media_id)
-        )
+        get_evidence(intake.database, RESIDENT, GetEvidence(case_id=master.case_id, media_id=PHOTO.media_id))
 
 
 def test_a_supporter_gets_no_photo_of_the_result_which_may_show_the_reporters_home(intake: Intake) -> None:
     master, case = answered(intake, category="0202"), reported(intake, NEIGHBOUR)
     merge(intake, case, master)
-    listing = queries.list_evidence(intake.database, NEIGHBOUR, ListEvidence(case_id=master.case_id))
+    listing = list_evidence(intake.database, NEIGHBOUR, ListEvidence(case_id=master.case_id))
     assert (listing.items, listing.exactly) == ((), False)
     with pytest.raises(NotFound):
-        queries.get_evidence(
-            intake.database, NEIGHBOUR, GetEvidence(case_id=master.case_id, media_id=DONE.media_id)
-        )
+        get_evidence(intake.database, NEIGHBOUR, GetEvidence(case_id=master.case_id, media_id=DONE.media_id))
 
 
 def test_the_list_of_ones_own_has_what_one_supports(intake: Intake) -> None:
@@ -126,17 +123,17 @@ def test_the_list_of_ones_own_has_what_one_supports(intake: Intake) -> None:
     merge(intake, case, master)
     ids = {master.case_id, case.case_id}
     for filters in ({}, {"mine": True}):
-        items = queries.list_cases(intake.database, RESIDENT, ListCases(**filters)).items
+        items = list_cases(intake.database, RESIDENT, ListCases(**filters)).items
         assert {item.case_id for item in items} == ids
-    found = queries.list_cases(intake.database, RESIDENT, ListCases(mine=True, state="merged")).items
+    found = list_cases(intake.database, RESIDENT, ListCases(mine=True, state="merged")).items
     assert [item.case_id for item in found] == [case.case_id]
-    assert len(queries.list_cases(intake.database, NEIGHBOUR, ListCases(mine=True)).items) == 1
+    assert len(list_cases(intake.database, NEIGHBOUR, ListCases(mine=True)).items) == 1
 
 
 def test_supporters_come_along_when_their_master_is_merged_itself(intake: Intake) -> None:
     one, two, three = reported(intake), reported(intake, NEIGHBOUR), reported(intake, THIRD)
     intake.ask((a_merging(one, two), DISPATCHER), (a_merging(two, three), DISPATCHER))
-    assert queries.get_case(intake.database, DISPATCHER, GetCase(case_id=three.case_id)).supporters == 2
+    assert get_case(intake.database, DISPATCHER, GetCase(case_id=three.case_id)).supporters == 2
     rows = intake.rows(
         "SELECT account_id, from_case FROM case_supporter WHERE case_id = :id", id=three.case_id
     )
@@ -145,10 +142,10 @@ def test_supporters_come_along_when_their_master_is_merged_itself(intake: Intake
         (UUID(NEIGHBOUR.subject), two.case_id),
     }
     # From the own case to the end, each step can be read.
-    first = queries.get_case(intake.database, RESIDENT, GetCase(case_id=one.case_id))
-    second = queries.get_case(intake.database, RESIDENT, GetCase(case_id=first.master_id or one.case_id))
+    first = get_case(intake.database, RESIDENT, GetCase(case_id=one.case_id))
+    second = get_case(intake.database, RESIDENT, GetCase(case_id=first.master_id or one.case_id))
     assert second.master_id == three.case_id
-    assert queries.get_case(intake.database, RESIDENT, GetCase(case_id=three.case_id)).state == "classified"
+    assert get_case(intake.database, RESIDENT, GetCase(case_id=three.case_id)).state == "classified"
 
 
 def test_nobody_supports_a_case_twice_or_their_own(intake: Intake) -> None:
@@ -156,8 +153,8 @@ def test_nobody_supports_a_case_twice_or_their_own(intake: Intake) -> None:
     again, other = reported(intake, NEIGHBOUR), reported(intake, NEIGHBOUR)
     for case in (own, again, other):
         merge(intake, case, master)
-    assert queries.get_case(intake.database, DISPATCHER, GetCase(case_id=master.case_id)).supporters == 1
-    assert queries.get_case(intake.database, RESIDENT, GetCase(case_id=master.case_id)).supporters == 1
+    assert get_case(intake.database, DISPATCHER, GetCase(case_id=master.case_id)).supporters == 1
+    assert get_case(intake.database, RESIDENT, GetCase(case_id=master.case_id)).supporters == 1
 
 
 def test_merging_within_one_batch_sees_what_the_batch_has_done(intake: Intake) -> None:

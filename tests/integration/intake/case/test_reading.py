@@ -23,8 +23,8 @@ from contracts.intake.queries import (
     ListOwnReports,
 )
 from contracts.intake.views.cases import CaseReceipt, PageOrder, ReporterToCall
-from services.intake.case import queries
-from services.intake.case.lists import own_reports
+from services.intake.case.queries import cases as queries
+from services.intake.case.queries import own_reports
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,

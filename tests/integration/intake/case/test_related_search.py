@@ -6,8 +6,8 @@ import pytest
 from chassis.principal import Principal
 from contracts.intake.queries import FindCalls, ListCases
 from contracts.intake.table import GetTablePage
-from services.intake.case import queries
 from services.intake.case.lists import related
+from services.intake.case.queries.cases import find_calls, list_cases
 from services.intake.table.queries import get_table_page
 from tests.integration.intake.case.test_search import HOTLINE, INSPECTOR, found
 from tests.integration.intake.district import (
@@ -91,7 +91,7 @@ def test_what_the_caller_may_not_read_neither_matches_nor_displaces_a_match(
 
 def test_a_confidential_case_found_by_its_category_shows_none_of_its_words(intake: Intake) -> None:
     filed(intake, "巷子没有照明", confidential=True, category="0202")
-    (case,) = queries.list_cases(intake.database, CLERK, ListCases(q="路灯", related=True)).items
+    (case,) = list_cases(intake.database, CLERK, ListCases(q="路灯", related=True)).items
     assert case.matches == ()
     assert "照明" not in case.excerpt
 
@@ -99,6 +99,6 @@ def test_a_confidential_case_found_by_its_category_shows_none_of_its_words(intak
 def test_the_hotline_sees_the_passage_that_matched(intake: Intake) -> None:
     for text in ("街口路灯不亮", "这件事说来话长。" * 20 + "巷子没有照明"):
         filed(intake, text, HOTLINE, anonymous=True)
-    exact, wider = queries.find_calls(intake.database, HOTLINE, FindCalls(q="路灯不亮", related=True)).items
+    exact, wider = find_calls(intake.database, HOTLINE, FindCalls(q="路灯不亮", related=True)).items
     assert (exact.matches, exact.excerpt) == (("路灯不亮",), "街口路灯不亮")
     assert (wider.matches, wider.excerpt) == (("照明",), "…这件事说来话长。巷子没有照明")

@@ -16,10 +16,8 @@ from contracts.intake.commands.notes import AddNote
 from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Kind, Point, Urgency
-from services.intake.case.disclosure import NOT_REDACTED_YET
-from services.intake.case.lists.department_search import find_handled_cases
-from services.intake.case.lists.own_reports import list_own_reports
-from services.intake.case.queries import (
+from services.intake.case.access.disclosure import NOT_REDACTED_YET
+from services.intake.case.queries.cases import (
     get_case,
     get_case_for_department,
     get_evidence,
@@ -29,6 +27,8 @@ from services.intake.case.queries import (
     list_evidence,
     list_excerpts,
 )
+from services.intake.case.queries.department_search import find_handled_cases
+from services.intake.case.queries.own_reports import list_own_reports
 from services.intake.note.queries import list_case_notes, list_earlier_cases
 from services.intake.overview.following import refresh_current_cases
 from services.intake.triage.nearby import list_nearby_cases

@@ -9,7 +9,7 @@ from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
 from contracts.governance.events import ResolutionCertified
 from contracts.intake.queries import GetCase, GetTimeline
 from contracts.intake.views.cases import DECIDED_WORK, CaseReceipt
-from services.intake.case import queries
+from services.intake.case.queries.cases import get_case, get_timeline
 from tests.integration.intake.district import (
     DISPATCHER,
     WORKER,
@@ -39,7 +39,7 @@ def a_certification(**fields: Any) -> tuple[str, ResolutionCertified]:
 def test_a_certified_resolution_becomes_a_case_once(intake: Intake) -> None:
     subject, fact = a_certification()
     intake.tell("governance", (subject, fact))
-    view = queries.get_case(intake.database, DISPATCHER, GetCase(case_id=fact.case_id))
+    view = get_case(intake.database, DISPATCHER, GetCase(case_id=fact.case_id))
     assert (view.state, view.lead, view.channel, view.number[-6:]) == (
         "classified",
         "CGJ",
@@ -48,7 +48,7 @@ def test_a_certified_resolution_becomes_a_case_once(intake: Intake) -> None:
     )
     assert view.text.startswith(DECIDED_WORK)
     intake.tell("governance", (subject, fact))
-    entries = queries.get_timeline(intake.database, DISPATCHER, GetTimeline(case_id=fact.case_id)).entries
+    entries = get_timeline(intake.database, DISPATCHER, GetTimeline(case_id=fact.case_id)).entries
     assert [(entry.step, entry.late) for entry in entries] == [
         ("resolution.certified", False),
         ("classify", False),

@@ -13,14 +13,14 @@ from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.queries import FindCalls, GetCase, ListCases
 from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case import queries
-from services.intake.case.authority import get_visibility, may_see_location
-from services.intake.case.case import Case, CaseId
-from services.intake.case.danger_state import Danger
-from services.intake.case.disclosure import may_read
-from services.intake.case.repository import CaseStore
-from services.intake.case.search import terms
-from services.intake.case.states import SIX_STEPS, By, State
+from services.intake.case.access.authority import get_visibility, may_see_location
+from services.intake.case.access.disclosure import may_read
+from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.danger import Danger
+from services.intake.case.model.states import SIX_STEPS, By, State
+from services.intake.case.queries.cases import find_calls, get_case, list_cases
+from services.intake.case.store.repository import CaseStore
+from services.intake.search import terms
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -53,7 +53,7 @@ def found(intake: Intake, principal: Principal, q: str, **filters: Any) -> list[
     read: list[UUID] = []
     cursor = None
     while True:
-        page = queries.list_cases(intake.database, principal, ListCases(q=q, cursor=cursor, **filters))
+        page = list_cases(intake.database, principal, ListCases(q=q, cursor=cursor, **filters))
         read += [item.case_id for item in page.items]
         if (cursor := page.next_cursor) is None:
             return read
@@ -102,7 +102,7 @@ def test_a_longer_word_stands_in_one_piece(intake: Intake) -> None:
 @pytest.mark.parametrize("typed", ["灯", " 灯。", "，。！", "", "灯" * 41, "\0"])
 def test_what_is_no_search_is_refused(intake: Intake, typed: str) -> None:
     with pytest.raises(Invalid) as refused:
-        queries.list_cases(intake.database, DISPATCHER, ListCases(q=typed))
+        list_cases(intake.database, DISPATCHER, ListCases(q=typed))
     assert refused.value.fields["field"] == "q"
 
 
@@ -125,7 +125,7 @@ def test_a_case_is_searched_by_those_alone_who_see_it(intake: Intake) -> None:
 
 
 def calls(intake: Intake, q: str, *callers: UUID) -> list[UUID]:
-    page = queries.find_calls(intake.database, somebody("hotline"), FindCalls(q=q, callers=callers))
+    page = find_calls(intake.database, somebody("hotline"), FindCalls(q=q, callers=callers))
     return [each.case_id for each in page.items]
 
 
@@ -139,9 +139,9 @@ def test_the_hotline_finds_a_colleagues_call_by_number_words_address_and_caller(
         [call.case_id],
         [],
     )
-    assert queries.get_case(intake.database, HOTLINE, GetCase(case_id=call.case_id)).address == "赛鱼路 15 号"
+    assert get_case(intake.database, HOTLINE, GetCase(case_id=call.case_id)).address == "赛鱼路 15 号"
     with pytest.raises(NotFound):
-        queries.get_case(intake.database, HOTLINE, GetCase(case_id=by_phone.case_id))
+        get_case(intake.database, HOTLINE, GetCase(case_id=by_phone.case_id))
 
 
 def test_a_window_finds_by_the_caller_what_staff_took_and_nothing_that_she_reported_herself(
@@ -150,7 +150,7 @@ def test_a_window_finds_by_the_caller_what_staff_took_and_nothing_that_she_repor
     caller = UUID(RESIDENT.subject)
     reported(intake, RESIDENT)
     call, visit = (reported(intake, each, caller=caller).case_id for each in (HOTLINE, CLERK))
-    page = queries.find_calls(intake.database, CLERK, FindCalls(q="12000000000", callers=(caller,)))
+    page = find_calls(intake.database, CLERK, FindCalls(q="12000000000", callers=(caller,)))
     assert {each.case_id for each in page.items} == {call, visit}
     assert calls(intake, "12000000000", caller) == [call]
 
@@ -160,7 +160,7 @@ def test_the_hotline_follows_a_confidential_call_by_its_number_alone(intake: Int
     call = reported(intake, HOTLINE, caller=caller, address="赛鱼路 15 号", confidential=True)
     assert calls(intake, call.number) == [call.case_id]
     assert calls(intake, "路灯") == calls(intake, "赛鱼路") == calls(intake, "12000000000", caller) == []
-    view = queries.get_case(intake.database, HOTLINE, GetCase(case_id=call.case_id))
+    view = get_case(intake.database, HOTLINE, GetCase(case_id=call.case_id))
     assert (view.withheld, view.address, "路灯" in view.text) == (True, None, False)
 
 
@@ -333,7 +333,7 @@ def test_a_list_shows_what_looking_at_every_case_shows(intake: Intake) -> None:
     keep(intake, *cases)
     for _ in range(100):
         principal, filters = chance.choice(EVERYBODY), some_filters(chance)
-        page = queries.list_cases(intake.database, principal, ListCases(**filters))
+        page = list_cases(intake.database, principal, ListCases(**filters))
         shown = [item.case_id for item in page.items]
         assert shown == expected(cases, principal, "", filters)[: filters.get("limit", 20)]
 

@@ -10,14 +10,15 @@ from contracts.intake.commands.cases import ArchiveCase, ClassifyCase
 from contracts.intake.queries import GetCase, GetSeal, GetTimeline
 from contracts.intake.views.cases import CaseReceipt
 from contracts.registry.events import DepartmentDefined
-from services.intake.case import queries, timers
-from services.intake.case.seal import (
+from services.intake.case import timers
+from services.intake.case.model.seal import (
     commitments_to,
     entry_document,
     evidence_document,
     seal_over,
     text_document,
 )
+from services.intake.case.queries.cases import get_case, get_seal, get_timeline
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -57,9 +58,9 @@ def test_a_case_goes_all_the_way_round_and_its_seal_can_be_recomputed(intake: In
         "archived",
     ]
     assert [event.sequence for event in intake.emitted(case.case_id)] == list(range(1, 8))
-    view = queries.get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
-    seal = queries.get_seal(intake.database, CLERK, GetSeal(case_id=case.case_id))
-    life = queries.get_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id))
+    view = get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
+    seal = get_seal(intake.database, CLERK, GetSeal(case_id=case.case_id))
+    life = get_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id))
     ((salt,),) = intake.rows("SELECT salt FROM case_salt WHERE case_id = :id", id=case.case_id)
     documents = [
         text_document(view.text),
@@ -80,7 +81,7 @@ def test_steps_of_one_case_may_share_a_batch_up_to_its_archiving(intake: Intake)
     )
     assert [receipt(each).state for each in outcomes[::2]] == ["checked", "closed", "archived"]
     for case in cases:
-        seal = queries.get_seal(intake.database, ARCHIVIST, GetSeal(case_id=case.case_id))
+        seal = get_seal(intake.database, ARCHIVIST, GetSeal(case_id=case.case_id))
         assert len(seal.commitments) == 1 + 3 + 7
 
 
@@ -145,9 +146,7 @@ def test_the_dispatcher_classifies_what_came_without_a_category(intake: Intake) 
     refused, done = intake.ask((wrong, DISPATCHER), (command, DISPATCHER))
     assert code_of(refused) == "unknown_department"
     assert receipt(done).state == "classified"
-    assert queries.get_case(intake.database, DISPATCHER, GetCase(case_id=case.case_id)).co_handlers == (
-        "CGJ",
-    )
+    assert get_case(intake.database, DISPATCHER, GetCase(case_id=case.case_id)).co_handlers == ("CGJ",)
 
 
 def test_nothing_personal_and_no_free_text_is_in_the_outbox(intake: Intake) -> None:
@@ -175,11 +174,11 @@ def test_an_anonymous_case_has_no_account_in_any_table_of_its_own(intake: Intake
 def test_a_late_fact_is_a_line_of_the_timeline_and_nothing_else(intake: Intake) -> None:
     case = closed(intake)
     before = intake.emitted(case.case_id)
-    view = queries.get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
     intake.tell("dispatch", an_order(WorkOrderSigned, case, uuid4()))
-    after = queries.get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
+    after = get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
     assert (after.state, after.version) == ("closed", view.version + 1)
-    assert queries.get_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id)).entries[-1].late
+    assert get_timeline(intake.database, CLERK, GetTimeline(case_id=case.case_id)).entries[-1].late
     assert intake.emitted(case.case_id) == before
 
 
@@ -212,7 +211,7 @@ def test_three_dissatisfactions_lead_to_the_conference_and_its_resolution_round_
         at=datetime.now(UTC),
     )
     intake.tell("governance", (str(adopted.item_id), adopted))
-    view = queries.get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
+    view = get_case(intake.database, CLERK, GetCase(case_id=case.case_id))
     assert (view.state, view.cycle, view.escalation, view.lead) == ("classified", 4, 2, "ZJJ")
     reopened = ["reopened", "started", "answered", "checked"]
     assert kinds(intake, case)[2:] == [*reopened[1:], *reopened, *reopened, "escalated", "reopened"]
@@ -232,7 +231,7 @@ def test_fifteen_days_after_closing_time_archives_what_nobody_has(intake: Intake
     timers.archive_all_due(intake.database)
     for case in cases:
         assert kinds(intake, case)[-1] == "archived"
-        assert queries.get_seal(intake.database, CLERK, GetSeal(case_id=case.case_id)).seal
+        assert get_seal(intake.database, CLERK, GetSeal(case_id=case.case_id)).seal
 
 
 def test_a_case_whose_life_has_a_gap_stays_closed_and_holds_up_no_other(intake: Intake) -> None:
@@ -243,8 +242,8 @@ def test_a_case_whose_life_has_a_gap_stays_closed_and_holds_up_no_other(intake: 
         )
     move_clock(intake, timedelta(days=15))
     assert timers.archive_batch(intake.database) == 1
-    assert queries.get_case(intake.database, CLERK, GetCase(case_id=broken.case_id)).state == "closed"
-    assert queries.get_case(intake.database, CLERK, GetCase(case_id=whole.case_id)).state == "archived"
+    assert get_case(intake.database, CLERK, GetCase(case_id=broken.case_id)).state == "closed"
+    assert get_case(intake.database, CLERK, GetCase(case_id=whole.case_id)).state == "archived"
 
 
 def test_a_removed_department_gets_no_case(intake: Intake) -> None:

@@ -15,9 +15,9 @@ from chassis.working_calendar import Calendar, Year
 from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.queries import CountOpenCases, CountReferences
 from contracts.registry.events import PlaceDefined, Tier
-from services.intake.case import queries
-from services.intake.case.models import XID8
-from services.intake.case.models import metadata as case_tables
+from services.intake.case.model.tables import XID8
+from services.intake.case.model.tables import metadata as case_tables
+from services.intake.case.queries.cases import count_open_by_state
 from services.intake.reference.queries import count_open_cases, count_references
 from services.intake.reference.repository import metadata as reference_tables
 from tests.integration.intake.district import (
@@ -89,7 +89,7 @@ def test_open_cases_are_counted_by_state_and_community(intake: Intake) -> None:
     reported(intake)
     reported(intake)
     reported(intake, grid="c02-g01", category=None)
-    assert sorted(queries.count_open_by_state(intake.database)) == [
+    assert sorted(count_open_by_state(intake.database)) == [
         ("classified", "c01", 2),
         ("reported", "c02", 1),
     ]

@@ -17,7 +17,7 @@ from gateway.background.transcriber import Transcriber
 from gateway.settings import GatewaySettings
 from gateway.speech.client import SpeechClient
 from gateway.speech.settings import read_speech_settings
-from services.intake.case.danger_timers import alert_for_all_unheard, confirm_all_overdue
+from services.intake.danger.timers import alert_for_all_unheard, confirm_all_overdue
 from services.intake.transcription.jobs import PAUSES, drop_old_jobs
 from tests.component.gateway.cell import Cell
 from tests.component.gateway.test_links import held

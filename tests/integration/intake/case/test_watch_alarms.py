@@ -7,7 +7,7 @@ import msgspec
 
 from contracts.intake.queries import GetCase
 from contracts.registry.events import WatchEscalated
-from services.intake.case import queries
+from services.intake.case.queries.cases import get_case
 from tests.integration.intake.district import DISPATCHER, categories
 from tests.integration.intake.running import Intake
 from tests.support.categories import WATCH
@@ -23,5 +23,5 @@ def test_a_sign_that_nobody_gives_becomes_a_danger_and_goes_to_its_department(in
     )
     intake.tell("registry", (f"category:{WATCH}", category))
     intake.tell("registry", (str(fact.commitment_id), fact))
-    view = queries.get_case(intake.database, DISPATCHER, GetCase(case_id=fact.case_id))
+    view = get_case(intake.database, DISPATCHER, GetCase(case_id=fact.case_id))
     assert (view.danger, view.category, view.lead, view.grid) == (True, WATCH, "ZJJ", "c01-g01")

@@ -13,7 +13,8 @@ from contracts.intake.commands.cases import ArchiveCase, ClassifyCase
 from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case import queries, timers
+from services.intake.case import timers
+from services.intake.case.queries.cases import count_open_by_state, get_case, get_timeline, list_cases
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -48,11 +49,11 @@ from tests.integration.intake.running import Intake
 
 
 def seen(intake: Intake, case: Any, by: Any = DISPATCHER) -> CaseView:
-    return queries.get_case(intake.database, by, GetCase(case_id=case.case_id))
+    return get_case(intake.database, by, GetCase(case_id=case.case_id))
 
 
 def open_cases(intake: Intake) -> int:
-    return sum(number for _, _, number in queries.count_open_by_state(intake.database))
+    return sum(number for _, _, number in count_open_by_state(intake.database))
 
 
 def test_a_question_and_its_answer_are_kept_and_the_case_is_classified_at_last(intake: Intake) -> None:
@@ -82,7 +83,7 @@ def test_what_is_withdrawn_or_refused_stands_aside_and_is_not_open(intake: Intak
     assert (seen(intake, one).cancelled_for, seen(intake, one).due_at) == ("withdrawn", None)
     assert (seen(intake, other).refusal, seen(intake, other).lawful_channel) == ("in_court", "court")
     assert open_cases(intake) == 0
-    listed = queries.list_cases(intake.database, RESIDENT, ListCases(state="cancelled")).items
+    listed = list_cases(intake.database, RESIDENT, ListCases(state="cancelled")).items
     assert [item.case_id for item in listed] == [one.case_id]
     move_clock(intake, timedelta(days=20))
     assert timers.archive_batch(intake.database) == 0
@@ -108,7 +109,7 @@ def test_the_departments_deadline_is_shown_until_its_answer(intake: Intake) -> N
     first, second = (datetime(2031, 1, day, 10, tzinfo=UTC) for day in (5, 9))
 
     def due() -> tuple[datetime | None, bool]:
-        (item,) = queries.list_cases(intake.database, DISPATCHER, ListCases()).items
+        (item,) = list_cases(intake.database, DISPATCHER, ListCases()).items
         view = seen(intake, case)
         assert (item.due_at, item.provisional) == (view.due_at, view.provisional)
         return item.due_at, item.provisional
@@ -139,7 +140,7 @@ def test_a_returned_order_is_redirected_within_the_cycle(intake: Intake) -> None
     )
     view = seen(intake, case)
     assert (view.state, view.lead, view.cycle) == ("in_progress", "ZJJ", 1)
-    entries = queries.get_timeline(intake.database, DISPATCHER, GetTimeline(case_id=case.case_id)).entries
+    entries = get_timeline(intake.database, DISPATCHER, GetTimeline(case_id=case.case_id)).entries
     assert [entry.late for entry in entries] == [False] * 6 + [True]
 
 
@@ -156,7 +157,7 @@ def test_three_attempts_on_two_days_close_a_case_whose_reporter_nobody_reaches(i
     ] * 3
     view = seen(intake, case, CLERK)
     assert (view.attempts, [each.at for each in view.tried], view.waits_for) == (3, times, "clerk")
-    (item,) = queries.list_cases(intake.database, CLERK, ListCases()).items
+    (item,) = list_cases(intake.database, CLERK, ListCases()).items
     assert item.attempts == 3
     (done,) = intake.ask((an_unreachable(case), CLERK))
     assert receipt(done).state == "closed"
@@ -173,7 +174,7 @@ def test_the_archivists_list_has_exactly_the_cases_that_can_be_archived(intake: 
     intake.ask(*((an_attempt(unreached, at), CLERK) for at in times), (an_unreachable(unreached), CLERK))
 
     def listed() -> set[UUID]:
-        page = queries.list_cases(intake.database, ARCHIVIST, ListCases(archivable=True))
+        page = list_cases(intake.database, ARCHIVIST, ListCases(archivable=True))
         return {item.case_id for item in page.items}
 
     def archive(case: CaseReceipt) -> object:

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from chassis.principal import WINDOW
 from contracts.intake.commands.danger import StateDanger
 from contracts.intake.queries import GetTimeline
-from services.intake.case.queries import get_timeline
+from services.intake.case.queries.cases import get_timeline
 from tests.integration.intake.case.test_reporters_words import CLERK, RESIDENT, code_of, do, receipt, reported
 
 BY_CODE = replace(RESIDENT, scope={**RESIDENT.scope, WINDOW: ""})

@@ -8,7 +8,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork
-from services.intake.case.lists.workload import get_workload, publish_weekly_summary
+from services.intake.case.queries.workload import get_workload, publish_weekly_summary
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,

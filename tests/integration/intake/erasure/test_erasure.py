@@ -26,7 +26,7 @@ from contracts.registry.queries.privacy import ListDueErasures
 from gateway.background.eraser import Eraser
 from services.dispatch import service as dispatch_service
 from services.intake import service as intake_service
-from services.intake.case import seal
+from services.intake.case.model import seal
 from services.registry import service as registry_service
 from services.registry.privacy.erasures import PersonsToErase
 from services.registry.residents.people.settings import get_person_settings

@@ -9,7 +9,7 @@ from contracts.intake.queries import CountReportedCases, GetFigures, GetOverview
 from contracts.intake.views.figures import FigureView
 from contracts.vocabulary import Kind
 from gateway.site.rates import MAIN_RATES, split_valid_reports
-from services.intake.case.lists.workload import get_workload
+from services.intake.case.queries.workload import get_workload
 from services.intake.figures.queries import get_figures
 from services.intake.figures.review import review_period
 from services.intake.figures.rows import count_reported_cases

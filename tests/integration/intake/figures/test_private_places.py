@@ -15,7 +15,7 @@ from contracts.intake.commands.cases import ClassifyCase, MergeCase
 from contracts.intake.queries import GetCase, ListFigureRows, ListPublicMatters, ListPublishedCases
 from contracts.vocabulary import Kind
 from services.intake import migrations
-from services.intake.case.queries import get_case
+from services.intake.case.queries.cases import get_case
 from services.intake.figures.rows import list_figure_rows
 from services.intake.nearby.queries import list_matters
 from services.intake.publication.queries import list_published_cases

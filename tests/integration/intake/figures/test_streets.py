@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from chassis.refusal import Invalid
 from contracts.intake.queries import ListCases
-from services.intake.case import queries
+from services.intake.case.queries.cases import list_cases
 from tests.integration.intake.district import DISPATCHER, places, reported
 from tests.integration.intake.figures.test_figures import PERIOD, found
 
@@ -16,9 +16,7 @@ def redefine(intake, code, **fields):
 
 
 def listed(intake, **asked):
-    return {
-        each.case_id for each in queries.list_cases(intake.database, DISPATCHER, ListCases(**asked)).items
-    }
+    return {each.case_id for each in list_cases(intake.database, DISPATCHER, ListCases(**asked)).items}
 
 
 def test_a_street_office_has_the_cases_and_figures_of_its_communities(intake):

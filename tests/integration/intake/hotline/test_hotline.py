@@ -28,8 +28,8 @@ from contracts.intake.commands.notes import WriteReply
 from contracts.intake.queries import GetCase, ListNearbyCases
 from contracts.intake.views.cases import CityTicket
 from contracts.intake.views.hotline import HistoricalCase, ProgressOfCase, TicketReceipt
-from services.intake.case.errors import PhoneWithheld, ReporterUnknown
-from services.intake.case.queries import get_case
+from services.intake.case.model.errors import PhoneWithheld, ReporterUnknown
+from services.intake.case.queries.cases import get_case
 from services.intake.hotline import history, open_tickets, progress, questions, tickets
 from services.intake.hotline.ticket_results import find_ticket_results
 from services.intake.triage.nearby import list_nearby_cases

@@ -20,10 +20,10 @@ from contracts.intake.incident_queries import GetIncident
 from contracts.intake.views.cases import Channel
 from contracts.intake.views.incidents import Supply
 from contracts.todos import TodoKind
-from services.intake.case import reads
-from services.intake.case.outcome.haste import choose_due_day
-from services.intake.case.outcome.repository import find_confirmed
-from services.intake.case.time_limits import compute_end_of_day
+from services.intake.case.lifecycle.time_limits import compute_end_of_day
+from services.intake.case.store import reads
+from services.intake.incident.answers.haste import choose_due_day
+from services.intake.incident.answers.repository import find_confirmed
 from services.intake.incident.overview.handlers import get_incident
 from services.intake.incident.waits import list_waits
 from tests.integration.intake.district import (

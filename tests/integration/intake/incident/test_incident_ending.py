@@ -24,11 +24,11 @@ from contracts.intake.views.cases import Channel
 from contracts.intake.views.incidents import Supply
 from contracts.registry.events import Tier
 from contracts.vocabulary import Building, ChosenPlace, Name
-from services.intake.case import reads
-from services.intake.case.outcome.repository import find_awaiting_answer
+from services.intake.case.store import reads
 from services.intake.figures.tally import Tally
 from services.intake.incident.answers.handlers import ask_all_reporters
 from services.intake.incident.answers.queries import get_outcome
+from services.intake.incident.answers.repository import find_awaiting_answer
 from services.intake.incident.joining.handlers import update_members
 from services.intake.incident.overview.handlers import get_incident
 from services.intake.incident.reminders import remind_all

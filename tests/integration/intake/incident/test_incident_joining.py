@@ -12,7 +12,7 @@ from contracts.intake.commands.corrections import AddText, LeaveIncident
 from contracts.intake.commands.incidents import ChangeIncident, DismissIncident
 from contracts.intake.queries import GetCase
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.queries import get_case
+from services.intake.case.queries.cases import get_case
 from services.intake.incident.joining.handlers import update_members
 from tests.integration.intake.district import (
     DISPATCHER,

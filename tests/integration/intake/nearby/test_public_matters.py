@@ -23,7 +23,7 @@ from contracts.intake.queries import (
 )
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.nearby import PublicMatter
-from services.intake.case.queries import get_case
+from services.intake.case.queries.cases import get_case
 from services.intake.nearby import queries
 from tests.integration.intake.district import (
     CLERK,

@@ -11,18 +11,11 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.cases import MergeCase
 from contracts.intake.commands.notes import AddNote, DropReply, WriteReply
 from contracts.intake.events import CaseHandedOver
-from contracts.intake.queries import (
-    GetCase,
-    GetTimeline,
-    ListCases,
-    ListEarlierCases,
-    ListNotes,
-    ListReplies,
-)
+from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEarlierCases, ListNotes, ListReplies
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.notes import NoteReceipt
 from contracts.todo_queries import ListIntakeTodos
-from services.intake.case import queries
+from services.intake.case.queries.cases import get_case, get_timeline, list_cases
 from services.intake.note.queries import list_case_notes, list_earlier_cases
 from services.intake.reply.replies import list_replies
 from tests.integration.intake.district import (
@@ -70,10 +63,10 @@ def test_only_the_staff_of_a_case_write_and_read_its_notes(intake: Intake) -> No
 
 def test_a_note_changes_nothing_that_others_see(intake: Intake) -> None:
     case = answered(intake)
-    before = queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
+    before = get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id))
     intake.ask((a_note(case.case_id), CLERK), (a_note(case.case_id, to=DISPATCHER.account), WORKER))
-    assert queries.get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id)) == before
-    timeline = queries.get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id))
+    assert get_case(intake.database, RESIDENT, GetCase(case_id=case.case_id)) == before
+    timeline = get_timeline(intake.database, RESIDENT, GetTimeline(case_id=case.case_id))
     assert NOTE not in repr(timeline)
 
 
@@ -149,7 +142,7 @@ def test_everybody_keeps_replies_and_operators_those_of_the_district(intake: Int
 
 
 def handed_to(intake: Intake, who: Principal) -> set[UUID]:
-    page = queries.list_cases(intake.database, who, ListCases(handed_over=True, limit=100))
+    page = list_cases(intake.database, who, ListCases(handed_over=True, limit=100))
     return {each.case_id for each in page.items}
 
 
@@ -157,9 +150,7 @@ def test_a_closed_case_stays_on_the_list_of_whoever_it_was_handed_over_to(intake
     case = closed(intake)
     intake.ask((a_note(case.case_id, to=DISPATCHER.account), CLERK))
     query = ListCases(handed_over=True, order=PageOrder.DUE)
-    assert [each.case_id for each in queries.list_cases(intake.database, DISPATCHER, query).items] == [
-        case.case_id
-    ]
+    assert [each.case_id for each in list_cases(intake.database, DISPATCHER, query).items] == [case.case_id]
 
 
 def test_a_case_is_on_the_list_of_whoever_it_was_handed_over_to_last(intake: Intake) -> None:

@@ -13,7 +13,7 @@ from contracts.intake.commands.cases import ArchiveCase
 from contracts.intake.queries import GetFigures, GetOverview, GetWorkload
 from contracts.intake.table import GetTablePage
 from contracts.intake.views.figures import GroupCount, Overview
-from services.intake.case.lists.workload import get_workload
+from services.intake.case.queries.workload import get_workload
 from services.intake.figures.queries import get_figures
 from services.intake.overview.queries import get_overview
 from services.intake.table.queries import get_table_page

@@ -26,8 +26,9 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.procedures import Finding
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import Building, ChosenPlace, Kind, Name, Urgency
-from services.intake.case import reads, timers
-from services.intake.case.lists.own_reports import list_own_reports
+from services.intake.case import timers
+from services.intake.case.queries.own_reports import list_own_reports
+from services.intake.case.store import reads
 from services.intake.erasure.persons import erase_person
 from services.intake.proceedings.application.catalogue import get_catalogue
 from services.intake.proceedings.application.handlers import list_applications

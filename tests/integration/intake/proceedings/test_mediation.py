@@ -18,8 +18,8 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.mediation import PartyConsent
 from contracts.procedures import Finding
 from contracts.vocabulary import Kind, Role, Urgency
-from services.intake.case.queries import get_case
-from services.intake.case.reads import load_timeline
+from services.intake.case.queries.cases import get_case
+from services.intake.case.store.reads import load_timeline
 from services.intake.proceedings.handlers import get_proceeding
 from tests.integration.intake.district import (
     CLERK,

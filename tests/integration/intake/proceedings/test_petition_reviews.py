@@ -17,8 +17,8 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.procedures import Procedure
 from contracts.registry.events import DepartmentDefined
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case import reads
-from services.intake.case.case import Case
+from services.intake.case.model.case import Case
+from services.intake.case.store import reads
 from services.refusals import OwnAnswer
 from tests.integration.intake.district import (
     DISPATCHER,

@@ -10,7 +10,7 @@ from contracts.intake.commands.nearby import SavePublicCategories
 from contracts.intake.queries import GetCase
 from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.procedures import Procedure
-from services.intake.case.queries import get_case
+from services.intake.case.queries.cases import get_case
 from tests.integration.intake.district import DISPATCHER, receipt, reported
 from tests.integration.intake.nearby.test_public_matters import OPERATOR, do, listed
 from tests.integration.intake.reference.test_own_categories import GAS, PUBLISHABLE, confirm, define

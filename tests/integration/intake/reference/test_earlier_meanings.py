@@ -6,7 +6,7 @@ import pytest
 
 from contracts.intake.queries import GetCase, ListCases, ListNearbyCases
 from contracts.intake.table import ListExportedCases
-from services.intake.case import queries
+from services.intake.case.queries.cases import get_case, list_cases
 from services.intake.table.queries import list_exported_cases
 from services.intake.triage.nearby import list_nearby_cases
 from tests.integration.intake.case.test_resolutions import a_certification
@@ -32,7 +32,7 @@ def test_exports_name_the_meaning_that_each_case_got(intake: Intake, cases: tupl
 
 
 def test_a_search_for_the_new_meaning_leaves_the_old_case_out(intake: Intake, cases: tuple[Any, Any]) -> None:
-    found = queries.list_cases(intake.database, DISPATCHER, ListCases(q="公共自行车", related=True))
+    found = list_cases(intake.database, DISPATCHER, ListCases(q="公共自行车", related=True))
     assert [each.number for each in found.items] == [cases[1].number]
 
 
@@ -50,5 +50,5 @@ def test_work_that_was_decided_under_an_earlier_meaning_goes_to_a_dispatcher(
     define(intake, "77", meaning=2)
     subject, fact = a_certification(category="77", **stated)
     intake.tell("governance", (subject, fact))
-    view = queries.get_case(intake.database, DISPATCHER, GetCase(case_id=fact.case_id))
+    view = get_case(intake.database, DISPATCHER, GetCase(case_id=fact.case_id))
     assert (view.state, view.category) == expected

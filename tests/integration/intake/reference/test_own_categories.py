@@ -20,7 +20,7 @@ from contracts.intake.views.hotline import HistoricalCase
 from contracts.intake.views.incidents import IncidentState
 from contracts.procedures import Procedure
 from contracts.vocabulary import Kind, Urgency
-from services.intake.danger.handlers import get_rules
+from services.intake.danger.rule_handlers import get_rules
 from services.intake.incident.running.timers import advance_all
 from services.intake.nearby.queries import get_categories
 from services.intake.proceedings.application.catalogue import get_catalogue

@@ -16,8 +16,8 @@ from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.queries import GetOverview, GetWorkload
 from contracts.intake.table import GetTablePage, ListExportedCases, TableFilters
 from contracts.intake.views.table import ExportedCase, TablePage
-from services.intake.case.disclosure import NOT_REDACTED_YET
-from services.intake.case.lists.workload import get_workload
+from services.intake.case.access.disclosure import NOT_REDACTED_YET
+from services.intake.case.queries.workload import get_workload
 from services.intake.overview.queries import get_overview
 from services.intake.table.queries import get_table_page, list_case_ids, list_exported_cases
 from tests.integration.intake.district import (

@@ -17,7 +17,7 @@ from contracts.intake.events import CaseClassified
 from contracts.intake.queries import GetAutomaticDispatch, ListAutomaticCases
 from contracts.intake.views.hotline import HistoricalCase
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.repository import Timeline
+from services.intake.case.store.repository import Timeline
 from services.intake.suggestion import repository, suggesting
 from services.intake.triage.automatic.dispatching import dispatch_all
 from services.intake.triage.automatic.handlers import get_switch, list_cases

@@ -24,18 +24,19 @@ from contracts.intake.views.mediation import Mediation, PartyConsent
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import Finding, Procedure
 from contracts.vocabulary import Evidence, Kind, MediaKind, Urgency
-from services.intake.case import procedure_guards
-from services.intake.case.absence_state import Absence
-from services.intake.case.advancing import Actor
-from services.intake.case.case import Accusation, Case
-from services.intake.case.danger_state import Danger
-from services.intake.case.guard_input import Deadline, GuardInput, Implied, Meeting, Related
-from services.intake.case.lifecycle import Row
-from services.intake.case.outcome import steps as outcome
-from services.intake.case.permissions import authorize_actor, check_step
-from services.intake.case.states import By, State, Step
-from services.intake.case.steps import complaints, confidentiality, danger, publicity, result_time, urging
+from services.intake.case.lifecycle import procedure_guards
+from services.intake.case.lifecycle.advancing import Actor
+from services.intake.case.lifecycle.guard_input import Deadline, GuardInput, Implied, Meeting, Related
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.lifecycle.table import Row
+from services.intake.case.model.case import Case
+from services.intake.case.model.danger import Danger
+from services.intake.case.model.states import By, State, Step
+from services.intake.case.model.values import Absence, Accusation
+from services.intake.case.steps import complaints, confidentiality, publicity, result_time, urging
 from services.intake.case.steps.merging import SupportedCase, Supporter
+from services.intake.danger.steps import state_danger
+from services.intake.incident.answers import steps as outcome
 from services.intake.proceedings.application import sending
 from services.intake.proceedings.application import steps as application_steps
 from services.intake.proceedings.common import conclusion
@@ -204,7 +205,7 @@ SIDE_COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.WITHDRAW_PICTURE: (DISPATCHER, asking(nearby.WithdrawPicture, publicity.withdraw_picture)),
     Step.WITHDRAW_SUPPORT: (NEIGHBOUR, _unfollow),
-    Step.STATE_DANGER: (RESIDENT, asking(StateDanger, danger.state_danger, in_danger=True)),
+    Step.STATE_DANGER: (RESIDENT, asking(StateDanger, state_danger, in_danger=True)),
     Step.CONFIRM_OUTCOME: (
         RESIDENT,
         asking(AnswerOutcome, _confirm_outcome, fixed=True, channel=Channel.APP),

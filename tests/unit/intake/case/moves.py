@@ -7,15 +7,15 @@ from typing import Protocol
 from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
 from contracts.intake.commands.applications import SupplyPapers
 from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
-from services.intake.case.advancing import Entry, Outcome
-from services.intake.case.case import Case
-from services.intake.case.states import Step
+from services.intake.case.lifecycle.advancing import Entry, Outcome
+from services.intake.case.lifecycle.time_limits import Wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import Step
 from services.intake.case.steps import (
     archiving,
     checking,
     classification,
     corrections,
-    danger,
     external_events,
     merging,
     reaching,
@@ -25,8 +25,8 @@ from services.intake.case.steps import (
     triage,
 )
 from services.intake.case.steps.merging import SupportedCase
-from services.intake.case.time_limits import Wait
 from services.intake.changes.steps import return_to_window
+from services.intake.danger.steps import confirm, dismiss
 from services.intake.proceedings.application.steps import Destination, discontinue, supply
 from services.intake.proceedings.mediation.steps import mediate_at_door
 from tests.unit.chassis.calendars import CHINA
@@ -222,10 +222,8 @@ MOVES: dict[Step, Move] = {
     ),
     Step.SUPPORT: supported,
     Step.CORRECT_PLACE: corrected,
-    Step.CONFIRM_DANGER: lambda life: danger.confirm(life.case, a_confirmation(), DISPATCHER, now=life.clock),
-    Step.DISMISS_DANGER: lambda life: danger.dismiss(
-        life.case, a_dismissal(), DISPATCHER, None, now=life.clock
-    ),
+    Step.CONFIRM_DANGER: lambda life: confirm(life.case, a_confirmation(), DISPATCHER, now=life.clock),
+    Step.DISMISS_DANGER: lambda life: dismiss(life.case, a_dismissal(), DISPATCHER, None, now=life.clock),
     Step.GIVE_UP: gave_up,
     Step.RETURN_TO_WINDOW: lambda life: return_to_window(life.case, now=life.clock),
     Step.DISCONTINUE: lambda life: discontinue(

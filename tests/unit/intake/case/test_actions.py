@@ -13,11 +13,11 @@ from chassis.refusal import Refusal
 from contracts.intake.events import Closure
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Kind
-from services.intake.case.actions import list_actions, list_procedure_actions
-from services.intake.case.case import Case
-from services.intake.case.guard_input import Related
-from services.intake.case.lifecycle import TABLE
-from services.intake.case.states import State, Step
+from services.intake.case.lifecycle.actions import list_actions, list_procedure_actions
+from services.intake.case.lifecycle.guard_input import Related
+from services.intake.case.lifecycle.table import TABLE
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State, Step
 from services.intake.case.steps import publicity, urging
 from tests.unit.intake.builders import (
     ARCHIVIST,

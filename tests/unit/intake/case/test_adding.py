@@ -3,10 +3,10 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
 from contracts.vocabulary import MediaKind
-from services.intake.case.case import Document, Stage
-from services.intake.case.errors import ForeignGrid
-from services.intake.case.guards import MAX_FILES
-from services.intake.case.states import State
+from services.intake.case.lifecycle.guards import MAX_FILES
+from services.intake.case.model.errors import ForeignGrid
+from services.intake.case.model.states import State
+from services.intake.case.model.values import Document, Stage
 from services.intake.case.steps.corrections import add_evidence
 from services.refusals import EvidenceMissing
 from tests.unit.intake.asked import more_evidence

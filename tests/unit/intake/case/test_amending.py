@@ -7,14 +7,15 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case.actions import list_actions
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case, Document, Stage
-from services.intake.case.disclosure import Access, Disclosure, hide_unreadable
-from services.intake.case.guard_input import Related
-from services.intake.case.states import By, State
+from services.intake.case.access.disclosure import Access, Disclosure, hide_unreadable
+from services.intake.case.lifecycle.actions import list_actions
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.lifecycle.guard_input import Related
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By, State
+from services.intake.case.model.values import Document, Stage
+from services.intake.case.queries.views import build_entry_view
 from services.intake.case.steps import classification, corrections, triage
-from services.intake.case.views import build_entry_view
 from services.refusals import EvidenceMissing, TextTooShort
 from tests.support.categories import WRONGDOING
 from tests.unit.intake.asked import (

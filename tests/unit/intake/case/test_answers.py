@@ -15,10 +15,10 @@ from contracts.intake.events import (
     ReopenCause,
 )
 from contracts.vocabulary import Kind, MediaKind, Point
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.errors import ForeignGrid, HandlerMayNotCheck, TooFarAway
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import ForeignGrid, HandlerMayNotCheck, TooFarAway
+from services.intake.case.model.states import State
 from services.intake.case.steps import checking, return_visit
 from services.refusals import EvidenceMissing, TextTooLong, TextTooShort
 from tests.unit.intake.asked import REASON, a_failed_check

@@ -13,17 +13,17 @@ from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.dispatch.events import WorkOrderCompleted, WorkOrderOffered, WorkOrderSigned
 from contracts.intake.events import CaseArchived, Closure
 from contracts.intake.views.cases import TimelineEntry
-from services.intake.case.advancing import Entry, Outcome
-from services.intake.case.case import Case
-from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.seal import (
+from services.intake.case.lifecycle.advancing import Entry, Outcome
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.model.case import Case
+from services.intake.case.model.seal import (
     commitments_to,
     entry_document,
     evidence_document,
     seal_over,
     text_document,
 )
-from services.intake.case.states import State
+from services.intake.case.model.states import State
 from services.intake.case.steps import archiving, checking, external_events, return_visit
 from services.refusals import EvidenceMissing
 from tests.unit.intake.builders import (

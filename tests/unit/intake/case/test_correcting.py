@@ -6,10 +6,10 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
 from contracts.intake.events import CasePlaceCorrected
 from contracts.vocabulary import Point
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.errors import ForeignGrid
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import ForeignGrid
+from services.intake.case.model.states import State
 from services.intake.case.steps.corrections import correct_place
 from services.intake.reference.values import Grid
 from services.refusals import EvidenceMissing, TextTooShort, UnknownGrid

@@ -9,13 +9,15 @@ from chassis.refusal import Forbidden, IllegalTransition
 from contracts.intake.events import CaseClassified, CaseDangerConfirmed, CaseDangerDismissed
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case.danger_state import Danger
-from services.intake.case.disclosure import find_disclosure
-from services.intake.case.errors import DangerWouldBeLost
-from services.intake.case.states import By, State
-from services.intake.case.steps import danger, merging, reporting, rescue, splitting, triage
+from services.intake.case.access.disclosure import find_disclosure
+from services.intake.case.model.danger import Danger
+from services.intake.case.model.errors import DangerWouldBeLost
+from services.intake.case.model.states import By, State
+from services.intake.case.steps import merging, reporting, splitting, triage
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.steps.reporting import ReportContext
+from services.intake.danger import rescue_plan
+from services.intake.danger.steps import confirm, dismiss, time_out
 from tests.unit.intake.asked import a_confirmation, a_dismissal, a_merging, a_split, an_answer
 from tests.unit.intake.builders import (
     DISPATCHER,
@@ -44,8 +46,8 @@ def recognised(category=LAMP, **fields):
 
 
 def timed_out(case):
-    return rescue.rescue_in_own_case(
-        danger.time_out(case, now=TOO_LATE), rescue.RescuePlan(LEAK), now=TOO_LATE
+    return rescue_plan.rescue_in_own_case(
+        time_out(case, now=TOO_LATE), rescue_plan.RescuePlan(LEAK), now=TOO_LATE
     )
 
 
@@ -104,7 +106,7 @@ def test_the_timer_leaves_a_withdrawn_danger_alone() -> None:
 
 
 def test_a_dismissed_report_goes_where_it_would_have_gone() -> None:
-    decided = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW)
+    decided = dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW)
     assert [type(each) for each in decided.events] == [CaseDangerDismissed, CaseClassified]
     assert (decided.case.lead, decided.case.danger.due_at) == (LAMP.department, None)
     assert not any(each.danger for each in decided.events)
@@ -112,23 +114,23 @@ def test_a_dismissed_report_goes_where_it_would_have_gone() -> None:
 
 def test_a_dismissed_confidential_report_still_waits_for_the_dispatcher() -> None:
     case = msgspec.structs.replace(recognised().case, confidential_by=By.REPORTER)
-    assert danger.dismiss(case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case.state is State.REPORTED
+    assert dismiss(case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case.state is State.REPORTED
 
 
 def test_a_wrong_dismissal_or_a_missed_danger_is_put_right_and_the_department_is_told() -> None:
-    dismissed = danger.dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case
+    dismissed = dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW).case
     for case in (dismissed, reported().case):
-        (event,) = danger.confirm(case, a_confirmation(), DISPATCHER, now=NOW).events
+        (event,) = confirm(case, a_confirmation(), DISPATCHER, now=NOW).events
         assert (event.danger, event.lead, event.alerted) == (True, LAMP.department, False)
 
 
 def test_only_a_dispatcher_answers_a_danger_and_only_once() -> None:
     case = recognised().case
     with pytest.raises(Forbidden):
-        danger.dismiss(case, a_dismissal(), WORKER, None, now=NOW)
-    confirmed = danger.confirm(case, a_confirmation(), DISPATCHER, now=NOW).case
+        dismiss(case, a_dismissal(), WORKER, None, now=NOW)
+    confirmed = confirm(case, a_confirmation(), DISPATCHER, now=NOW).case
     with pytest.raises(IllegalTransition):
-        danger.confirm(confirmed, a_confirmation(), DISPATCHER, now=NOW)
+        confirm(confirmed, a_confirmation(), DISPATCHER, now=NOW)
 
 
 def test_classifying_a_danger_confirms_it() -> None:
@@ -185,7 +187,7 @@ def test_the_second_case_of_a_split_has_a_danger_only_by_its_own_words(*, is_rec
 def test_an_informers_address_is_passed_on_only_while_a_danger_is_in_force() -> None:
     suspected = recognised(confidential=True).case
     alerted = timed_out(suspected).case
-    dismissed = danger.dismiss(alerted, a_dismissal(), DISPATCHER, None, now=TOO_LATE).case
+    dismissed = dismiss(alerted, a_dismissal(), DISPATCHER, None, now=TOO_LATE).case
     assert [find_disclosure(WORKER, each).exactly for each in (suspected, alerted, dismissed)] == [
         False,
         True,

@@ -25,9 +25,9 @@ from contracts.intake.events import (
     Closure,
     ReopenCause,
 )
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State
 from services.intake.case.steps import external_events
 from tests.unit.intake.builders import (
     HANDLER,

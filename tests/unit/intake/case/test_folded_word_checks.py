@@ -9,11 +9,11 @@ from contracts.intake.erasure import Wording
 from contracts.intake.views.erasure import BLACK
 from gateway.personal_names import may_contain_name
 from services.blackout import black_out
-from services.intake.case.needs.wording import mentions_need
-from services.intake.case.privacy.posts import names_post
-from services.intake.case.search.relevance import cut_excerpt
+from services.intake.case.access.posts import names_post
 from services.intake.case.steps.complaints import find_accusation
 from services.intake.hotline.private_subjects import has_private_subject
+from services.intake.incident.needs.wording import mentions_need
+from services.intake.search.relevance import cut_excerpt
 
 
 @pytest.mark.parametrize(

@@ -5,13 +5,13 @@ import pytest
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition, Refusal
-from services.intake.case.advancing import Actor
-from services.intake.case.case import Case
-from services.intake.case.guard_input import Deadline, GuardInput
-from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle import LOOP, TABLE, Row, roles_of, transition
-from services.intake.case.permissions import find_timer_row
-from services.intake.case.states import RECORDED_AS, SIX_STEPS, By, State, Step
+from services.intake.case.lifecycle.advancing import Actor
+from services.intake.case.lifecycle.guard_input import Deadline, GuardInput
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.lifecycle.permissions import find_timer_row
+from services.intake.case.lifecycle.table import LOOP, TABLE, Row, roles_of, transition
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import RECORDED_AS, SIX_STEPS, By, State, Step
 from services.intake.case.steps import external_events
 from tests.unit.intake.asked import a_certification
 from tests.unit.intake.builders import NOW, RESIDENT, a_case, a_decline, a_fact, an_adoption

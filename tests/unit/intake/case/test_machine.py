@@ -13,13 +13,13 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import IllegalTransition, Refusal
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
-from services.intake.case.advancing import Entry, Outcome
-from services.intake.case.case import Case
-from services.intake.case.lifecycle import LOOP
-from services.intake.case.states import SIX_STEPS, STILL_OPEN, State, Step
+from services.intake.case.lifecycle.advancing import Entry, Outcome
+from services.intake.case.lifecycle.table import LOOP
+from services.intake.case.lifecycle.time_limits import Wait, find_due_card, has_time_limit, remind, start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import SIX_STEPS, STILL_OPEN, State, Step
 from services.intake.case.steps import reporting
 from services.intake.case.steps.reporting import ReportContext
-from services.intake.case.time_limits import Wait, find_due_card, has_time_limit, remind, start_wait
 from tests.support.examples import examples
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import a_certification, a_settlement

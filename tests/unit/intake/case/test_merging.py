@@ -6,9 +6,9 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.intake.events import CaseMerged
-from services.intake.case.case import Case
-from services.intake.case.errors import MasterNotOpen, SameCase
-from services.intake.case.states import SIX_STEPS, STILL_OPEN, State
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import MasterNotOpen, SameCase
+from services.intake.case.model.states import SIX_STEPS, STILL_OPEN, State
 from services.intake.case.steps import merging
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase, Supporter, Supporters
 from tests.unit.intake.asked import a_merging

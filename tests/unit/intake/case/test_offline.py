@@ -8,11 +8,11 @@ import pytest
 from msgspec import UNSET
 
 from chassis.refusal import Invalid
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.lifecycle.time_limits import start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State
 from services.intake.case.steps import checking, return_visit
-from services.intake.case.time_limits import start_wait
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import a_failed_check
 from tests.unit.intake.builders import NOW, RESIDENT, WORKER, a_bad_answer, a_case, a_check, a_good_answer

@@ -7,8 +7,8 @@ import pytest
 
 from chassis.refusal import Invalid
 from contracts.vocabulary import Building, ChosenPlace, Name, Point
-from services.intake.case.case import Case
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, hide_unreadable
+from services.intake.case.access.disclosure import OF_OTHER_RESIDENTS, hide_unreadable
+from services.intake.case.model.case import Case
 from services.intake.case.steps.corrections import correct_place
 from services.intake.reference.values import Grid
 from tests.unit.intake.asked import a_correction

@@ -2,8 +2,8 @@ import pytest
 
 from chassis.refusal import Forbidden, IllegalTransition
 from contracts.dispatch.events import WorkOrderCompleted
-from services.intake.case.errors import PhoneWithheld, ReporterUnknown
-from services.intake.case.states import By, State
+from services.intake.case.model.errors import PhoneWithheld, ReporterUnknown
+from services.intake.case.model.states import By, State
 from services.intake.case.steps import reaching, triage
 from tests.unit.intake.asked import QUESTION, a_department_question, an_answer
 from tests.unit.intake.builders import (

@@ -6,9 +6,9 @@ from msgspec.structs import replace
 from contracts.intake.commands.cases import RedactCase
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import MediaKind, Urgency
-from services.intake.case.case import Document, Stage
-from services.intake.case.disclosure import Access, Disclosure, hide_unreadable
-from services.intake.case.states import State
+from services.intake.case.access.disclosure import Access, Disclosure, hide_unreadable
+from services.intake.case.model.states import State
+from services.intake.case.model.values import Document, Stage
 from services.intake.case.steps import confidentiality, corrections
 from tests.unit.intake.asked import an_addition
 from tests.unit.intake.builders import DISPATCHER, GAS, LAMP, NOW, RESIDENT, TEXT, a_photo, an_id, reported

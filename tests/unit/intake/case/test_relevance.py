@@ -1,6 +1,6 @@
 import pytest
 
-from services.intake.case.search.relevance import interpret_search, score_relevance
+from services.intake.search.relevance import interpret_search, score_relevance
 from services.sample_words import load_sample_words
 
 

@@ -10,13 +10,13 @@ from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.events import CaseClassified, CaseReported, Classifier
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.errors import ForeignGrid, PlaceUnclear
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import ForeignGrid, PlaceUnclear
+from services.intake.case.model.states import State
+from services.intake.case.model.validation import CLOCK_TOLERANCE
 from services.intake.case.steps import reporting, triage
 from services.intake.case.steps.reporting import ReportContext
-from services.intake.case.validation import CLOCK_TOLERANCE
 from services.intake.reference.values import Category
 from services.refusals import (
     EvidenceMissing,

@@ -8,11 +8,11 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid, Refusal, StaleVersion
 from contracts.intake.events import CaseClosed, CaseEscalated, CaseReopened, Closure, ReopenCause
 from contracts.intake.views.cases import Attempt, Channel
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.errors import ForeignGrid, TooFewAttempts, TooLateToReopen
-from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import ForeignGrid, TooFewAttempts, TooLateToReopen
+from services.intake.case.model.states import State
 from services.intake.case.steps import return_visit
 from services.refusals import OccurredInFuture, TextTooLong, TextTooShort
 from tests.unit.intake.asked import REASON, a_reopening, an_attempt, an_unreachable

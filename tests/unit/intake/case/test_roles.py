@@ -15,15 +15,15 @@ from contracts.intake.views.applications import Application
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.procedures import Finding, Procedure
 from contracts.vocabulary import Kind
-from services.intake.case.case import Case
-from services.intake.case.lifecycle import CASE, LOOP, PROCEDURES, SIDE
-from services.intake.case.states import State, Step
+from services.intake.case.lifecycle.table import CASE, LOOP, PROCEDURES, SIDE
+from services.intake.case.lifecycle.time_limits import start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State, Step
 from services.intake.case.steps import (
     archiving,
     checking,
     classification,
     corrections,
-    danger,
     external_events,
     reaching,
     reporting,
@@ -34,8 +34,8 @@ from services.intake.case.steps import (
 from services.intake.case.steps.merging import SupportedCase, merge, support
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.steps.splitting import split
-from services.intake.case.time_limits import start_wait
 from services.intake.changes.steps import return_to_window
+from services.intake.danger.steps import confirm, dismiss, time_out
 from services.intake.proceedings.application.steps import Destination, supply
 from services.intake.proceedings.common.conclusion import conclude
 from services.intake.proceedings.mediation.steps import mediate_at_door, record_dispute
@@ -195,11 +195,11 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
     ),
     Step.CONFIRM_DANGER: (
         DISPATCHER,
-        lambda case, who: danger.confirm(case, asked.a_confirmation(), who, now=NOW),
+        lambda case, who: confirm(case, asked.a_confirmation(), who, now=NOW),
     ),
     Step.DISMISS_DANGER: (
         DISPATCHER,
-        lambda case, who: danger.dismiss(case, asked.a_dismissal(), who, None, now=NOW),
+        lambda case, who: dismiss(case, asked.a_dismissal(), who, None, now=NOW),
     ),
     Step.REFUSE: (DISPATCHER, lambda case, who: triage.refuse(case, asked.a_refusal(), who, now=NOW)),
     Step.CLASSIFY: (DISPATCHER, classify),
@@ -238,7 +238,7 @@ def a_limit_passes(case: Case, step: Step) -> None:
     elif step is Step.REOPEN:
         return_visit.resume_incident(case, "仍未恢复", now=LATER)
     elif step is Step.CONFIRM_DANGER:
-        danger.time_out(case, now=LATER)
+        time_out(case, now=LATER)
     else:
         wait = start_wait(case, CHINA)
         assert wait is not None

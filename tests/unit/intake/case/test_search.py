@@ -8,10 +8,10 @@ from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
 from chassis.refusal import Invalid
-from services.intake.case.case import Case
-from services.intake.case.search import terms
-from services.intake.case.search.tags import list_time_tags, split_time_ranges
-from services.intake.case.states import State
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State
+from services.intake.search import terms
+from services.intake.search.tags import list_time_tags, split_time_ranges
 from tests.unit.intake.builders import NOW, NUMBER, RESIDENT, a_case
 
 TEXTS = st.text(

@@ -11,9 +11,9 @@ from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.intake.events import CaseClassified, CaseReported, CaseSettled, Classifier, Closure
 from contracts.intake.views.cases import DECIDED_WORK, Channel
 from contracts.vocabulary import MediaKind, Urgency
-from services.intake.case.advancing import Outcome
-from services.intake.case.errors import ForeignGrid, NotConfirmed, NotSmall
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.model.errors import ForeignGrid, NotConfirmed, NotSmall
+from services.intake.case.model.states import State
 from services.intake.case.steps import archiving, reporting
 from services.intake.case.steps.reporting import ReportContext
 from services.refusals import EvidenceMissing, OccurredInFuture, TextTooShort, UnknownCategory, UnknownGrid

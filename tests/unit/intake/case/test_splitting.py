@@ -6,8 +6,9 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.intake.events import CaseReported, CaseSplit
-from services.intake.case.case import Case, Stage
-from services.intake.case.states import State
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import State
+from services.intake.case.model.values import Stage
 from services.intake.case.steps import splitting
 from services.intake.case.steps.splitting import SplitOutcome
 from services.refusals import TextTooShort

@@ -4,7 +4,7 @@ from chassis.principal import Principal
 from chassis.refusal import IllegalTransition, NotFound
 from contracts.intake.events import CaseSupported
 from contracts.vocabulary import Kind
-from services.intake.case.states import State
+from services.intake.case.model.states import State
 from services.intake.case.steps.merging import SupportedCase, support
 from tests.unit.intake.asked import a_support
 from tests.unit.intake.builders import NEIGHBOUR, NOW, RESIDENT, a_case

@@ -13,12 +13,12 @@ from contracts.intake.events import (
     CaseReporterAsked,
 )
 from contracts.vocabulary import LawfulChannel, RefusalReason
-from services.intake.case.advancing import Outcome
-from services.intake.case.case import Case
-from services.intake.case.errors import ReporterUnknown
-from services.intake.case.states import State
+from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.lifecycle.time_limits import Wait, start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import ReporterUnknown
+from services.intake.case.model.states import State
 from services.intake.case.steps import triage
-from services.intake.case.time_limits import Wait, start_wait
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import ANSWER, QUESTION, a_question, a_refusal, a_withdrawal, an_answer

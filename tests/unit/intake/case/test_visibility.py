@@ -6,21 +6,22 @@ import pytest
 from chassis.principal import Principal
 from contracts.intake.views.cases import Attempt, Channel
 from contracts.vocabulary import Card, MediaKind, Urgency
-from services.intake.case.advancing import Actor, Entry
-from services.intake.case.authority import get_department, get_visibility, may_see_location
-from services.intake.case.case import Case, Document, Stage
-from services.intake.case.disclosure import OF_OTHER_RESIDENTS, Access, Disclosure
-from services.intake.case.guards import REOPENING_PERIOD
-from services.intake.case.states import By, State
-from services.intake.case.steps import checking, confidentiality, return_visit, triage
-from services.intake.case.time_limits import start_wait
-from services.intake.case.views import (
-    CaseExtras,
+from services.intake.case.access.authority import get_department, get_visibility, may_see_location
+from services.intake.case.access.disclosure import OF_OTHER_RESIDENTS, Access, Disclosure
+from services.intake.case.lifecycle.advancing import Actor, Entry
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.lifecycle.time_limits import start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By, State
+from services.intake.case.model.values import Document, Stage
+from services.intake.case.queries.views import (
     build_entry_view,
     build_excerpt,
     build_timeline_view,
     build_view,
 )
+from services.intake.case.steps import checking, confidentiality, return_visit, triage
+from services.intake.case.store.reads import CaseExtras
 from tests.unit.chassis.calendars import CHINA
 from tests.unit.intake.asked import ANSWER, QUESTION, a_failed_check, a_question, a_refusal, a_withdrawal
 from tests.unit.intake.builders import (

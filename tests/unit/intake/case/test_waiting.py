@@ -6,9 +6,8 @@ import pytest
 from chassis.working_time import Limit
 from contracts.intake.events import CaseReminded
 from contracts.vocabulary import Card, Urgency
-from services.intake.case.lifecycle import TABLE
-from services.intake.case.states import State
-from services.intake.case.time_limits import (
+from services.intake.case.lifecycle.table import TABLE
+from services.intake.case.lifecycle.time_limits import (
     LIMITS,
     Wait,
     find_due_card,
@@ -17,6 +16,7 @@ from services.intake.case.time_limits import (
     remind,
     start_wait,
 )
+from services.intake.case.model.states import State
 from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
 from tests.unit.intake.builders import NOW, a_case
 

@@ -4,9 +4,9 @@ from datetime import date
 from functools import cache
 
 from contracts.vocabulary import Kind, Urgency
-from services.intake.danger.recogniser import Recogniser
-from services.intake.danger.repository import build_recogniser
-from services.intake.danger.routing import Routing
+from services.intake.recognition.recogniser import Recogniser
+from services.intake.recognition.repository import build_recogniser
+from services.intake.recognition.routing import Routing
 from services.intake.reference.values import Category
 from services.registry.places.standard_categories import load_standard_categories
 

@@ -5,9 +5,9 @@ from pathlib import Path
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.intake.danger import patterns
-from services.intake.danger.defaults import load_default_rules
-from services.intake.danger.patterns import list_fragments, normalise, parse_line, split_alternatives
+from services.intake.recognition import patterns
+from services.intake.recognition.defaults import load_default_rules
+from services.intake.recognition.patterns import list_fragments, normalise, parse_line, split_alternatives
 
 RULES = load_default_rules()
 LISTS = {normalise(each.name).strip(): split_alternatives(each.words) for each in RULES.lists}

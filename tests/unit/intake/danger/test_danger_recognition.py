@@ -9,10 +9,10 @@ import pytest
 from contracts.categories import Purpose
 from contracts.intake.views.danger import DangerRule, WordList
 from contracts.limits import MAX_TEXT_LENGTH
-from services.intake.danger import resemblance, training
-from services.intake.danger.defaults import load_default_rules
-from services.intake.danger.recogniser import Recogniser, Recognition, UnreadableRule
-from services.intake.danger.routing import Routing
+from services.intake.recognition import resemblance, training
+from services.intake.recognition.defaults import load_default_rules
+from services.intake.recognition.recogniser import Recogniser, Recognition, UnreadableRule
+from services.intake.recognition.routing import Routing
 from services.registry.places import reference_data
 from tests.unit.intake.danger.standard_rules import DAY, PLEA, STANDARD, compile_default_rules
 

@@ -10,9 +10,9 @@ from contracts.intake.views.applications import Application
 from contracts.intake.views.proceedings import CaseProceeding
 from contracts.procedures import Procedure
 from contracts.vocabulary import MediaKind
-from services.intake.case.case import Accusation
-from services.intake.case.danger_state import Danger
-from services.intake.case.states import By, State
+from services.intake.case.model.danger import Danger
+from services.intake.case.model.states import By, State
+from services.intake.case.model.values import Accusation
 from services.intake.erasure.expiry import needs_files
 from tests.unit.intake.case.examples import ITEM
 from tests.unit.intake.case.test_amending import FILES, NOW, a_case

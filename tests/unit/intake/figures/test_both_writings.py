@@ -12,10 +12,10 @@ from qiaotou_verifier.figures import Terms
 from qiaotou_verifier.figures import figures as recomputed
 from qiaotou_verifier.figures import rankings as ranked_again
 
-from services.intake.case.advancing import Entry
-from services.intake.case.case import CaseId
-from services.intake.case.lifecycle import Trigger
-from services.intake.case.states import By, State, Step
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.lifecycle.table import Trigger
+from services.intake.case.model.case import CaseId
+from services.intake.case.model.states import By, State, Step
 from services.intake.figures.formulas import (
     CAPACITY,
     OVERDUE,

@@ -13,9 +13,9 @@ from contracts.intake.commands.proceedings import ConcludeCase, FollowUpCase
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, PersonPart
 from contracts.procedures import Finding
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case.case import Case
-from services.intake.case.errors import HandlerMayNotCheck
-from services.intake.case.states import By, State
+from services.intake.case.model.case import Case
+from services.intake.case.model.errors import HandlerMayNotCheck
+from services.intake.case.model.states import By, State
 from services.intake.proceedings.common.conclusion import conclude, follow_up
 from services.intake.proceedings.common.persons import list_visible_parties
 from services.intake.proceedings.mediation.rules import check_conclusion

@@ -4,9 +4,9 @@ import pytest
 
 from contracts.vocabulary import Point
 from services.distance import compute_bounding_box, measure_distance_m
-from services.intake.case.case import Case
-from services.intake.case.search.similarity import LATELY, DraftReport, find_best_matches
-from services.intake.case.search.wording import Rarity, TextComparer
+from services.intake.case.model.case import Case
+from services.intake.search.similarity import LATELY, DraftReport, find_best_matches
+from services.intake.search.wording import Rarity, TextComparer
 from tests.unit.intake.builders import LAMP_POST, NOW, a_case, an_id
 
 SAME_WORDS = "路灯不亮，晚上走路很黑"

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from services.intake.case.lifecycle import LOOP
+from services.intake.case.lifecycle.table import LOOP
 from tests.support.examples import examples
 from tests.unit.tools.fault.checks.runs import line
 from tools.fault.checks import lifecycle

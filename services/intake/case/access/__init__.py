@@ -1,0 +1,1 @@
+"""Who may see a case, and how much of it."""

@@ -1,0 +1,278 @@
+"""How much of a report a caller may read; `lists.conditions` applies the same to searches. Pure."""
+
+from collections.abc import Iterable
+from enum import Enum, auto
+from typing import NamedTuple
+
+import msgspec
+
+from chassis.masking import mask_numbers
+from chassis.principal import COMMUNITY_WORK, Principal
+from contracts.intake.views.danger import DangerStatus
+from contracts.procedures import CENTRE
+from contracts.vocabulary import MediaKind, Role, Urgency
+from services.intake.case.access.authority import get_visibility, keep_reading_roles, may_see_location
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import UNRESOLVED, By
+from services.intake.case.model.values import Stage
+from services.restrictions import adjust_roles
+
+# A text, so that the software of departments shows it as it shows any other.
+NOT_REDACTED_YET = (
+    "保密件：内容由区指导中心转写后显示。 Confidential: the guidance centre will say here what it is about."
+)
+FOR_THE_RESCUER = (
+    "有人可能有危险，详情只给救援单位和区指导中心。 "
+    "Somebody may be in danger; only the rescuer and the guidance centre have the details."
+)
+HELD_BACK = "这段内容先由区指导中心查看。 The guidance centre reads this first."
+
+
+class Access(Enum):
+    """The version of a report that a caller may read."""
+
+    ORIGINAL = auto()
+    MASKED = auto()  # departments: without phone and identity numbers
+    REDACTED = auto()  # of a confidential report, and the community's of a danger to a person
+    PROGRESS = (
+        auto()
+    )  # other residents, and staff whom the procedure leaves out: category, grid, times and state
+
+
+class Disclosure(NamedTuple):
+    """How much of a case a caller may see.
+
+    `exactly` is true if the caller may see the address and coordinates. `results` is true if they may see the
+    departments' files. `held_words` is true if they may read additions to the report that are held at the
+    centre. `papers` is false if they may not see the papers of an application.
+    """
+
+    exactly: bool = False
+    access: Access = Access.ORIGINAL
+    results: bool = True
+    held_words: bool = True
+    papers: bool = True
+
+
+OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
+
+
+def is_kept_from_session(principal: Principal, case: Case) -> bool:
+    """Return whether a case is hidden from its own reporter, because staff may be using this session."""
+    is_secret = case.confidential or Role.CLERK not in case.restriction.rules.reads
+    return is_secret and not _is_own_session(principal, case)
+
+
+def may_read(principal: Principal, case: Case) -> bool:
+    """Return whether a caller who can see the case may also read the original report."""
+    is_trusted = not case.confidential or principal.has(*CENTRE) or case.is_reported_by(principal.account)
+    return is_trusted and _is_reader(principal, case)
+
+
+def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
+    """Return how much of a case its reporter or the staff may see; None for any other caller."""
+    if not get_visibility(principal).sees(case.access_scope) or is_kept_from_session(principal, case):
+        return None
+    if not _is_reader(principal, case):
+        called_out = Disclosure(exactly=True, access=Access.REDACTED, results=False)
+        return find_department_disclosure(principal, case) or (
+            called_out if _is_called_out(principal, case) else OF_OTHER_RESIDENTS
+        )
+    exactly = may_see_location(principal, case.access_scope)
+    if may_read(principal, case):
+        return Disclosure(
+            exactly, held_words=_may_read_held_text(principal, case), papers=_may_see_papers(principal, case)
+        )
+    is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
+    at_centre = case.restriction.keeps_result_at_centre(case.urgency) and not principal.has(Role.HOTLINE)
+    return find_department_disclosure(principal, case) or Disclosure(
+        exactly and is_shared, Access.REDACTED, not at_centre
+    )
+
+
+def find_department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
+    """Return how much of a case a department may see; None unless it handles the case."""
+    department = principal.department_at(case.community)
+    if department is None or not case.handled_by(department):
+        return None
+    # A community that already has a complaint has to finish it.
+    restriction, held, is_local = case.restriction, case.privacy.held, department == COMMUNITY_WORK
+    is_barred = restriction.bars(department) and case.state not in UNRESOLVED
+    is_accused = principal.has(Role.DEPARTMENT) and not adjust_roles(restriction, principal).roles
+    if is_barred or (is_accused and not restriction.rescue):
+        return None
+    if case.confidential:
+        return Disclosure(_is_location_shared(case), Access.REDACTED)
+    if is_local and case.is_personal_danger:
+        return Disclosure(exactly=True, access=Access.REDACTED)
+    return Disclosure(
+        exactly=True, access=Access.MASKED, held_words=not (held and (held.name_post or is_local))
+    )
+
+
+def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
+    """Return how much of a merged report a reader of the main case may see; None if nothing.
+
+    The departments of the main case get the same access to both reports. The exceptions are that either
+    report is confidential, or that the merged report may cover more than the main report does.
+    """
+    if (own := find_disclosure(principal, merged)) is not None:
+        return own
+    is_apart = merged.is_personal_danger and not main.is_personal_danger
+    if merged.confidential or main.confidential or is_apart or merged.may_accuse_unread:
+        return None
+    found = find_department_disclosure(principal, main)
+    return found and found._replace(held_words=merged.privacy.held is None)
+
+
+def add_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -> Case:
+    """Return a copy of a main case, with the visible files of its merged reports appended to its files."""
+    own = {each.media_id for each in main.documents}
+    more = {
+        file.media_id: file
+        for report in merged
+        if (disclosure := find_merged_disclosure(principal, report, main)) is not None
+        for file in hide_unreadable(report, disclosure).report_files
+        if file.media_id not in own
+    }
+    return msgspec.structs.replace(main, documents=(*main.documents, *more.values()))
+
+
+def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
+    """Return a copy of a case without the fields that the caller may not read."""
+    if not disclosure.exactly:
+        case = msgspec.structs.replace(case, address="", point=None, building=None, household=None)
+    if not disclosure.held_words:
+        case = _hide_held_text(case)
+    if case.has_papers and not disclosure.papers:
+        kept = tuple(each for each in case.documents if each.stage is not Stage.REPORT)
+        case = msgspec.structs.replace(case, documents=kept)
+    match disclosure.access:
+        case Access.ORIGINAL:
+            return case
+        case Access.MASKED:
+            # A utility would know an anonymous reporter by her account.
+            is_named = not case.anonymous
+            return msgspec.structs.replace(
+                case,
+                text=mask_numbers(case.text, keep_accounts=is_named),
+                address=mask_numbers(case.address, keep_accounts=is_named),
+                question=case.question and mask_numbers(case.question, keep_accounts=is_named),
+                answer=case.answer and mask_numbers(case.answer, keep_accounts=is_named),
+                additions=tuple(
+                    msgspec.structs.replace(each, text=mask_numbers(each.text, keep_accounts=is_named))
+                    for each in case.additions
+                ),
+                documents=tuple(
+                    msgspec.structs.replace(
+                        each, transcript=mask_numbers(each.transcript, keep_accounts=is_named)
+                    )
+                    for each in case.documents
+                ),
+            )
+        case Access.REDACTED:
+            return _apply_redaction(
+                case if disclosure.results else msgspec.structs.replace(case, documents=case.report_files)
+            )
+        case Access.PROGRESS:
+            return msgspec.structs.replace(_hide_text(case), documents=(), score=None, resolved=None)
+
+
+def _apply_redaction(case: Case) -> Case:
+    """Return a copy of a case whose report text and files are those of the dispatcher's redaction.
+
+    A voice identifies the speaker, so the copy keeps only the recordings of a department's own result.
+    """
+    redaction = case.redaction
+    files = () if redaction is None else redaction.files
+    return msgspec.structs.replace(
+        _hide_text(case),
+        text=_build_placeholder(case) if redaction is None else redaction.text,
+        address=mask_numbers(case.address),
+        documents=tuple(
+            each
+            for each in case.documents
+            if (each.stage is not Stage.REPORT or each.media_id in files)
+            and (each.kind is not MediaKind.SOUND or each.stage is Stage.RESULT)
+        ),
+    )
+
+
+def _build_placeholder(case: Case) -> str:
+    """Return the text shown until there is a redaction: the kind of any danger, and whom to ask."""
+    kind = case.current_alarm.kind if case.danger.is_active else None
+    note = NOT_REDACTED_YET if case.confidential else FOR_THE_RESCUER
+    return f"【{kind}】{note}" if kind else note
+
+
+def _hide_held_text(case: Case) -> Case:
+    """Return a copy of a case with a placeholder for each held text, and without the held files."""
+    if (held := case.privacy.held) is None:
+        return case
+    return msgspec.structs.replace(
+        case,
+        answer=case.answer and (HELD_BACK if held.answer else case.answer),
+        additions=tuple(
+            msgspec.structs.replace(each, text=HELD_BACK)
+            if each.at >= held.since and each.role != By.DISPATCHER
+            else each
+            for each in case.additions
+        ),
+        documents=tuple(each for each in case.documents if each.media_id not in held.files),
+    )
+
+
+def _hide_text(case: Case) -> Case:
+    return msgspec.structs.replace(
+        case, text="", question=None, answer=None, additions=(), redaction=None, split_with=()
+    )
+
+
+def _is_reader(principal: Principal, case: Case) -> bool:
+    """Return whether the caller is in a case's audience, and so may read the report or its redaction."""
+    reader = keep_reading_roles(principal, case.restriction_for(principal.account))
+    return get_visibility(reader).sees(case.access_scope)
+
+
+def _may_see_papers(principal: Principal, case: Case) -> bool:
+    """Return whether a reader of a case may see its papers: the applicant, the window and those who decide.
+
+    Only the centre can pass on the files of a confidential case, so it sees those too.
+    """
+    if not case.has_papers or case.confidential or case.is_reported_by(principal.account):
+        return True
+    is_window = principal.has(Role.CLERK) and case.community in principal.communities
+    return is_window or find_department_disclosure(principal, case) is not None
+
+
+def _is_own_session(principal: Principal, case: Case) -> bool:
+    """Return whether the session surely belongs to the reporter, and not to staff who gave out a code."""
+    return principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.reported_at)
+
+
+def _may_read_held_text(principal: Principal, case: Case) -> bool:
+    """Return whether the caller may read later text that is being held for the centre."""
+    if (held := case.privacy.held) is None or principal.has(*CENTRE):
+        return True
+    if case.is_reported_by(principal.account):
+        return principal.may_alter(case.case_id) and principal.may_read_secrets_of(held.since)
+    is_own_call = principal.has(Role.HOTLINE) and case.reported_by is By.HOTLINE
+    return is_own_call or (held.taken_by is not None and held.taken_by == principal.account)
+
+
+def _is_called_out(principal: Principal, case: Case) -> bool:
+    """Return whether the caller is the grid worker who was alerted to the case's danger."""
+    is_in_force = case.holds_danger and case.danger.status is not DangerStatus.SUSPECTED
+    is_live = is_in_force and case.state in UNRESOLVED and not case.restriction.is_hidden
+    return is_live and principal.has(Role.GRID_WORKER) and case.grid in principal.grids
+
+
+def _is_location_shared(case: Case) -> bool:
+    """Return whether the location of a confidential report is shared with the case's departments.
+
+    The location is often the reporter's home, so it is shared only in an emergency or by a dispatcher's
+    decision.
+    """
+    is_doubtful = case.danger.status in {DangerStatus.SUSPECTED, DangerStatus.DISMISSED}
+    is_emergency = (case.danger.is_active or case.urgency is Urgency.URGENT) and not is_doubtful
+    return is_emergency or (case.redaction is not None and case.redaction.place)

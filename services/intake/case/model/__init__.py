@@ -1,0 +1,1 @@
+"""What a case is: its value, its states and its tables."""

@@ -1,0 +1,52 @@
+"""What a case copies from its category. Pure."""
+
+from typing import Any
+
+from msgspec.structs import replace
+
+from contracts.categories import Traits
+from contracts.procedures import PROCEDURES, pick_narrowest
+from services.intake.case.model.case import Case
+from services.intake.reference.values import Category
+
+CATEGORY_FIELDS = ("category", "kind", "urgency", "stated_traits")
+
+
+def copy_category(category: Category | None) -> dict[str, Any]:
+    """Return the fields of a case that has this category, as it is defined now, or that has none."""
+    if category is None:
+        return dict.fromkeys(CATEGORY_FIELDS)
+    return {
+        "category": category.code,
+        "kind": category.kind,
+        "urgency": category.urgency,
+        "stated_traits": category.traits,
+    }
+
+
+def is_category_of(case: Case, category: Category | None) -> bool:
+    """Return whether a category is still the one that a case got: in its code, meaning and procedure."""
+    if category is None or category.code != case.category:
+        return False
+    return (category.traits.meaning, category.traits.procedure) == (
+        case.traits.meaning,
+        case.traits.procedure,
+    )
+
+
+def keep_traits(case: Case, category: Category) -> Category:
+    """Return a category with the case's own traits, for a step that names its code only to route it.
+
+    The case takes today's traits if fewer may read it then, or if the code has a new meaning that lets no
+    more people read it.
+    """
+    old, new = case.traits, category.traits
+    if category.code != case.category or _is_narrower(new, old):
+        return category
+    is_kept = old.meaning == new.meaning or _is_narrower(old, new)
+    return replace(category, traits=old) if is_kept else category
+
+
+def _is_narrower(one: Traits, other: Traits) -> bool:
+    own, wider = (PROCEDURES[each.procedure].audience for each in (one, other))
+    return pick_narrowest(own, wider) is not wider

@@ -1,0 +1,82 @@
+"""SQL expressions for the properties of a row of `cases`, shared by the queries that read cases."""
+
+import sqlalchemy as sa
+
+from chassis.data.sql import Condition, Expression, equals_any, has_key, inline, is_one_of, json_at, text_at
+from contracts.categories import Flag, Purpose
+from contracts.procedures import PROCEDURES, CaseAudience, Procedure
+from services.danger_order import build_rank
+from services.intake.case.model.states import DUE_BY_DEPARTMENT, UNRESOLVED, By, State
+from services.intake.case.model.tables import cases, waits
+
+c = cases.c
+
+
+def has_flag(flag: Flag, traits: Expression = c.stated_traits) -> Condition:
+    """Return the same as `Case.traits.has`; it is never NULL. `traits` is that column of an alias."""
+    return has_key(json_at(traits, "flags"), inline(flag)).is_(True)
+
+
+def serves(*purposes: Purpose, traits: Expression = c.stated_traits) -> Condition:
+    """Return the same as `Case.traits.serves`; it is never NULL."""
+    return sa.or_(*(has_key(json_at(traits, "purposes"), inline(each)).is_(True) for each in purposes))
+
+
+# The same as `Case.traits.meaning`, and NULL for a case without a category.
+MEANING = sa.cast(text_at(c.stated_traits, "meaning"), sa.Integer)
+
+# Neither closed nor set aside. This is the condition of the partial indexes of open cases.
+IS_OPEN = sa.and_(c.closed_at.is_(None), c.aside_at.is_(None))
+IS_CALL = c.reported_by == inline(By.HOTLINE)
+# The hotline or a clerk has entered the report for somebody else.
+IS_RELAYED = is_one_of(c.reported_by, (By.HOTLINE, By.CLERK))
+
+# Joins a case with the time limit of its present state.
+IS_CURRENT_WAIT = sa.and_(waits.c.case_id == c.case_id, waits.c.state == c.state)
+IS_DUE_BY_DEPARTMENT = equals_any(c.state, DUE_BY_DEPARTMENT)
+# The same as `time_limits.current_deadline`. It needs the join by `IS_CURRENT_WAIT`.
+NEXT_DUE_AT = sa.func.coalesce(waits.c.due_at, sa.case((IS_DUE_BY_DEPARTMENT, c.due_at)))
+
+IS_POSSIBLE_DANGER = json_at(c.alarm, "possible") == inline("true")
+IS_DENIED_DANGER = json_at(c.alarm, "denied") == inline("true")
+# The first two parts are the condition of the index `cases_danger_unanswered`.
+IS_UNANSWERED_DANGER = sa.and_(
+    is_one_of(c.danger_status, ("alerted", "suspected")), IS_OPEN, equals_any(c.state, UNRESOLVED)
+)
+DANGER_RANK = build_rank(
+    danger=c.danger, possible=IS_POSSIBLE_DANGER, denied=IS_DENIED_DANGER, resembles=c.resembles_danger
+)
+
+# The same as `Case.is_complaint` and `Case.procedure`.
+IS_COMPLAINT = sa.or_(
+    c.accusation.is_not(None), c.category_procedure.is_not_distinct_from(inline(Procedure.COMPLAINT))
+)
+PROCEDURE = sa.case(
+    (IS_COMPLAINT, inline(Procedure.COMPLAINT)),
+    else_=sa.func.coalesce(c.category_procedure, inline(Procedure.REPAIR)),
+)
+# The same as `Case.confidential`.
+IS_CONFIDENTIAL = sa.or_(c.confidential_by.is_not(None), IS_COMPLAINT)
+# The same as `Case.awaits_window`.
+AWAITS_WINDOW = sa.and_(
+    c.state == inline(State.REPORTED),
+    text_at(c.proceeding, "application", "to_check").is_not_distinct_from(inline("true")),
+    ~c.danger,
+    ~IS_CONFIDENTIAL,
+)
+# The same as `Restriction.is_hidden` and `Restriction.accused_role` of `Case.restriction`.
+IS_HIDDEN = sa.or_(IS_COMPLAINT, c.audience.is_not_distinct_from(inline(CaseAudience.HIDDEN)))
+ACCUSED_ROLE = sa.func.coalesce(
+    text_at(c.accusation, "role"), text_at(c.privacy, "inherited", "accused_role")
+)
+
+# Somebody who asks for such a case by its number does not even get its category.
+IS_WITHHELD = sa.or_(IS_CONFIDENTIAL, c.audience.is_not(None))
+# Such a case is in no public list. The alarm of a watch stays within its community.
+IS_PRIVATE = sa.or_(
+    IS_WITHHELD,
+    ~is_one_of(PROCEDURE, (name for name, rules in PROCEDURES.items() if rules.public)),
+    serves(Purpose.WATCH_ALARM),
+)
+# A report without a category may turn out to be private, and what was published cannot be taken back.
+HIDES_PLACE = sa.or_(c.category.is_(None), IS_PRIVATE)

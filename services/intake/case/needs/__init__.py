@@ -1,1 +1,0 @@
-"""Notices, in the transaction that saves a report, that somebody in its home needs help."""

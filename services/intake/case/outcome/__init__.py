@@ -1,1 +1,0 @@
-"""The outcome of merged reports: each reporter decides whether their own problem is fixed."""

@@ -1,0 +1,187 @@
+"""Builds the views of a case that a caller may see. Pure."""
+
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+import msgspec
+
+from chassis.masking import mask_numbers
+from chassis.principal import Principal
+from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
+from contracts.intake.views.transcripts import Transcript
+from contracts.limits import EXCERPT_CHARACTERS
+from contracts.vocabulary import Evidence, MediaKind
+from services.intake.case.access.disclosure import HELD_BACK, Access, Disclosure, hide_unreadable
+from services.intake.case.access.four_eyes import list_verifiers
+from services.intake.case.lifecycle.advancing import Entry
+from services.intake.case.lifecycle.guards import REOPENING_PERIOD
+from services.intake.case.lifecycle.time_limits import get_current_deadline
+from services.intake.case.model.case import Case, copy_fields
+from services.intake.case.model.states import SIX_STEPS, UNRESOLVED, By, State, Step
+from services.intake.case.model.values import Document
+from services.intake.case.steps import screening, window_code
+from services.intake.case.store.reads import CaseExtras
+
+_PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
+# Details of timeline entries that contain what people wrote.
+_FREE_TEXT = frozenset({"reason", "afar_reason", "question", "answer", "text"})
+# That a reporter is not on the register would point to the one tenant of a building, and a split case
+# may be a complaint.
+_OF_REPORTER = _FREE_TEXT | {"guest", "from_dispute", "reference", "other", "other_id", window_code.MARK}
+_OF_REPORTER |= {"absence", "absent_part", "absence_noted", "moved_with"}
+# Details that anybody may read in the published cases too.
+_PUBLIC = frozenset({"department"})
+
+
+def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras: CaseExtras) -> CaseView:
+    """Return the view of a case, limited to what the caller may see. It never names the reporter."""
+    unheard = {each.media_id for each in case.unheard_recordings}
+    case = hide_unreadable(case, disclosure)
+    due = get_current_deadline(case.state, extras.wait, due_at=case.due_at, provisional=case.due_provisional)
+    is_own_danger = case.danger.is_active and case.is_reported_by(principal.account)
+    shown = copy_fields(case, CaseView)
+    shown |= {
+        "traits": msgspec.UNSET if case.category is None else case.traits,
+        "step": SIX_STEPS[case.state],
+        "address": case.address if disclosure.exactly else None,
+        "mine": case.is_reported_by(principal.account),
+        "danger_kinds": (is_own_danger and case.current_alarm.purposes) or msgspec.UNSET,
+        "withheld": disclosure.access in {Access.REDACTED, Access.PROGRESS},
+        "evidence": _to_evidence(case.documents),
+        "transcripts": list_transcripts(case, unheard) or msgspec.UNSET,
+        "unheard": any(each.media_id in unheard for each in case.documents) or msgspec.UNSET,
+        "verifier": list_verifiers(case)[0],
+        "incident_id": case.current_incident or msgspec.UNSET,
+        "city_due_at": (disclosure.access is not Access.PROGRESS and case.city_due_at) or msgspec.UNSET,
+        "supporters": extras.supporters,
+        "attempts": len(case.attempts),
+        "tried": case.attempts,
+        "released_picture": case.released_photo and case.released_photo.media_id,
+        "reopen_until": case.closed_at + REOPENING_PERIOD
+        if case.state is State.CLOSED and case.closed_at
+        else None,
+    }
+    return CaseView(**shown | due._asdict())
+
+
+def list_transcripts(shown: Case, unheard: Collection[UUID]) -> tuple[Transcript, ...]:
+    """Return the transcripts of the recordings that are left in a case after `hide_unreadable`."""
+    return tuple(
+        Transcript(media_id=each.media_id, text=each.transcript, unheard=each.media_id in unheard)
+        for each in shown.documents
+        if each.transcript
+    )
+
+
+def build_excerpt(case: Case, disclosure: Disclosure) -> CaseExcerpt:
+    """Return a case's list excerpt: the start of its text, its address, its first photo or video."""
+    case = hide_unreadable(case, disclosure)
+    pictures = (each.media_id for each in case.documents if each.kind in _PICTURES)
+    return CaseExcerpt(
+        case_id=case.case_id,
+        excerpt=case.text[:EXCERPT_CHARACTERS],
+        address=case.address if disclosure.exactly else None,
+        picture=next(pictures, None),
+        category=case.category or msgspec.UNSET,
+        meaning=case.meaning,
+        is_private=case.restriction.is_private,
+        is_incident=case.is_incident or msgspec.UNSET,
+        point=case.point if disclosure.exactly else None,
+    )
+
+
+def build_merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:
+    """Return a merged case as its main case lists it."""
+    excerpt = build_excerpt(case, disclosure)
+    return MergedReport(
+        case_id=case.case_id,
+        number=case.number,
+        community=case.community,
+        grid=case.grid,
+        category=case.category,
+        meaning=case.meaning,
+        reported_at=case.reported_at,
+        excerpt=excerpt.excerpt,
+        address=excerpt.address,
+        master_id=case.master_id,
+    )
+
+
+def list_visible_evidence(case: Case, disclosure: Disclosure) -> tuple[Evidence, ...]:
+    """Return the evidence that the caller may see, in the order it was added."""
+    return _to_evidence(hide_unreadable(case, disclosure).documents)
+
+
+def list_visible_evidence_with_stages(case: Case, disclosure: Disclosure) -> tuple[HeldEvidence, ...]:
+    """Return the visible evidence with each file's stage and cycle, in the order it was added."""
+    return tuple(
+        msgspec.convert(each, HeldEvidence, from_attributes=True)
+        for each in hide_unreadable(case, disclosure).documents
+    )
+
+
+def build_timeline_view(
+    case: Case, entries: Sequence[Entry], disclosure: Disclosure
+) -> tuple[TimelineEntry, ...]:
+    """Return a case's timeline without the details that the caller may not read.
+
+    A caller who reads only the redaction of a confidential report may still read a grid worker's findings
+    from a check, provided that this worker also saw only the redaction.
+    """
+    if case.state in UNRESOLVED:
+        # A conclusion counts only once its order is completed.
+        pending = (Step.CONCLUDE, case.cycle)
+        entries = [
+            msgspec.structs.replace(each, detail={}) if (each.step, each.cycle) == pending else each
+            for each in entries
+        ]
+    if (held := case.privacy.held) is not None and not disclosure.held_words:
+        entries = [_hide_held_text(each) if each.at >= held.since else each for each in entries]
+    if case.anonymous:
+        entries = [window_code.remove_flag(each) for each in entries]
+    if disclosure.access is not Access.REDACTED or not _was_never_open(case, entries):
+        return tuple(build_entry_view(each, disclosure) for each in entries)
+    of_checks = disclosure._replace(access=Access.MASKED)
+    return tuple(
+        build_entry_view(each, of_checks if _is_check_by_another(case, each) else disclosure)
+        for each in entries
+    )
+
+
+def build_entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
+    """Return a timeline entry without the details that the caller may not read."""
+    detail = entry.detail
+    match disclosure.access:
+        case Access.ORIGINAL:
+            pass
+        case Access.MASKED:
+            detail = {
+                name: mask_numbers(value) if name in _FREE_TEXT else value for name, value in detail.items()
+            }
+        case Access.REDACTED if entry.step is Step.CORRECT_RESULT and disclosure.results:
+            pass  # It is read with the result, which is not the reporter's either.
+        case Access.REDACTED:
+            detail = {name: value for name, value in detail.items() if name not in _OF_REPORTER}
+        case Access.PROGRESS:
+            detail = {name: value for name, value in detail.items() if name in _PUBLIC}
+    return msgspec.structs.replace(entry.shown(), detail=detail)
+
+
+def _hide_held_text(entry: Entry) -> Entry:
+    hidden = dict.fromkeys(screening.get_reporter_texts(entry), HELD_BACK)
+    return msgspec.structs.replace(entry, detail=entry.detail | hidden)
+
+
+def _was_never_open(case: Case, entries: Sequence[Entry]) -> bool:
+    """Return whether a report has been confidential since it was made."""
+    marks = {Step.MARK_CONFIDENTIAL, Step.LIFT_CONFIDENTIALITY}
+    was_asked_for = case.confidential_by is By.REPORTER and not case.split_with
+    return was_asked_for and not any(each.step in marks for each in entries)
+
+
+def _is_check_by_another(case: Case, entry: Entry) -> bool:
+    return entry.step in {Step.PASS_CHECK, Step.FAIL_CHECK} and not case.is_reported_by(entry.actor)
+
+
+def _to_evidence(documents: tuple[Document, ...]) -> tuple[Evidence, ...]:
+    return tuple(Evidence(media_id=each.media_id, sha256=each.sha256, kind=each.kind) for each in documents)

@@ -1,1 +1,0 @@
-"""Detects reports and photos that have been sent before."""

@@ -1,1 +1,0 @@
-"""The recordings of a case that wait for the speech server."""

@@ -1,0 +1,174 @@
+"""Loading and saving cases, shared by all handlers."""
+
+from functools import partial
+from operator import attrgetter
+from uuid import UUID
+
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.data.working_years import WorkingYears
+from chassis.local_time import to_local_day
+from chassis.refusal import NotFound
+from contracts.intake.views.cases import CaseReceipt
+from services.intake import metrics
+from services.intake.case.access.four_eyes import list_next_roles
+from services.intake.case.hooks import AFTER_SAVE, BEFORE_SAVE
+from services.intake.case.lifecycle.advancing import Actor, Outcome
+from services.intake.case.lifecycle.procedure_guards import add_successors
+from services.intake.case.lifecycle.time_limits import has_time_limit, reassign_wait, start_wait
+from services.intake.case.model.case import Case
+from services.intake.case.model.categorising import is_category_of
+from services.intake.case.model.errors import UnknownCaseError
+from services.intake.case.model.states import By
+from services.intake.case.steps import confidentiality, inheritance, readers, window_code
+from services.intake.case.store.repository import (
+    CaseStore,
+    MergedStore,
+    NumberStore,
+    Seals,
+    SeparatedStore,
+    SupporterStore,
+    Timeline,
+    WaitStore,
+)
+from services.intake.case.store.used_photos import note_photos
+from services.intake.reference.repository import DepartmentStore, find_category, find_district_code, find_grid
+from services.intake.reference.values import Category, Grid
+
+_WAITING = attrgetter("state", "returned", "waits_until", "awaits_window")
+
+
+def load_for_command(uow: UnitOfWork, case_id: UUID) -> Case:
+    """Load the case that a command refers to. Raises: NotFound."""
+    case = uow.store(CaseStore).get(case_id)
+    if case is None:
+        raise NotFound
+    if case.recused:
+        # Departments can be merged at any time while a review is under way.
+        return add_successors(case, DepartmentStore.fetch(uow.connection, DepartmentStore.select()))
+    return case
+
+
+def load_for_event(uow: UnitOfWork, case_id: UUID) -> Case:
+    """Load the case that an event refers to. Raises: UnknownCaseError."""
+    case = uow.store(CaseStore).get(case_id)
+    if case is None:
+        # Without a case there is no timeline to record it in: the message is parked for an operator.
+        raise UnknownCaseError(str(case_id))
+    return case
+
+
+def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
+    """Return whether a locked case has merged reports or supporters."""
+    supporters = uow.store(SupporterStore).get(case_id) or ()
+    return bool(uow.store(MergedStore).get(case_id)) or any(each.affected for each in supporters)
+
+
+def get_current_grid(uow: UnitOfWork, case: Case) -> Grid:
+    """Return the grid in which a case lies, even if that is no longer in force."""
+    if (grid := find_grid(uow, case.grid)) is not None:
+        return grid
+    district = find_district_code(uow.connection) or case.number.partition("-")[0]
+    return Grid(code=case.grid, community=case.community, district=district)
+
+
+def take_case_number(uow: UnitOfWork, district: str) -> str:
+    """Allocate the day's next case number."""
+    day = to_local_day(uow.now)
+    return f"{district}-{day:%Y%m%d}-{uow.store(NumberStore).next_on(day):06d}"
+
+
+def save(outcome: Outcome, uow: UnitOfWork) -> CaseReceipt:
+    """Save an outcome: the case, its timeline entries, time limit, seal and events.
+
+    Every step ends here, so this function also screens text added after the report, and copies new privacy
+    limits to linked cases.
+    """
+    before = uow.store(CaseStore).get(outcome.case.case_id)
+    case = _write(outcome, before, uow)
+    if before is not None:
+        _pass_on_privacy(case, before, uow)
+    return case.receipt()
+
+
+def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
+    """Apply a case's new privacy to the cases linked to it.
+
+    Cases that were made from this case inherit its audience. A confidential mark is also copied to the case
+    from which this one was split, because the two share their files.
+    """
+    is_marked = case.confidential and (
+        case.confidential_by != before.confidential_by or not before.confidential
+    )
+    is_narrowed = inheritance.has_more_to_pass_on(case, before)
+    if not (is_marked or is_narrowed):
+        return
+    principal, store = uow.context.principal, uow.store(CaseStore)
+    actor = Actor(
+        case.confidential_by or By.DISPATCHER, uow.now, None if principal is None else principal.account
+    )
+    done, pending = {case.case_id}, [case]
+    while pending:
+        source = pending.pop()
+        is_new = source is case and before.lead is None
+        households = () if is_new else uow.store(SeparatedStore).get(source.case_id) or ()
+        for other in filter(
+            None, (store.get(each) for each in (*source.split_with, *households) if each not in done)
+        ):
+            done.add(other.case_id)
+            step = confidentiality.apply_mark(other, actor) if is_marked else Outcome(other, (), ())
+            if is_narrowed and (other.case_id in households or inheritance.is_made_from(other, source)):
+                step = step._replace(case=inheritance.inherit(step.case, source))
+            if step.case != other:
+                pending.append(_write(step, other, uow))
+
+
+def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
+    """Store an outcome's case, time limit, timeline entries and seal, and emit its events.
+
+    This also screens added text and flags reused photos.
+    """
+    if before is not None:
+        outcome = readers.update_readers(outcome, before, now=uow.now)
+    for amend in (note_photos, *BEFORE_SAVE.collect()):
+        outcome = amend(outcome, before, uow)
+    case = outcome.case
+    _update_time_limit(case, before, uow)
+    uow.store(CaseStore).put(case.case_id, case)
+    for react in AFTER_SAVE.collect():
+        react(case, before, uow)
+    timeline = uow.store(Timeline)
+    for entry in outcome.entries:
+        timeline.append(window_code.flag_window_code(entry, uow.context.principal))
+        if entry.late:
+            uow.after_commit(partial(metrics.count_late, entry.step))
+    if outcome.seal is not None:
+        uow.store(Seals).append(outcome.seal)
+    subject = str(case.case_id)
+    for sequence, event in enumerate(outcome.events, case.emitted - len(outcome.events) + 1):
+        uow.outbox.event(event, subject=subject, sequence=sequence, ordering_key=subject)
+    if outcome.events:
+        uow.after_commit(partial(metrics.count_steps, outcome.events, outcome.waited_s))
+    return case
+
+
+def _update_time_limit(case: Case, before: Case | None, uow: UnitOfWork) -> None:
+    """End the old time limit and start the new one when a case changes its state or its owner."""
+    if before is not None and _WAITING(before) == _WAITING(case):
+        has_new_owner = (list_next_roles(before), before.restriction.accused_role) != (
+            list_next_roles(case),
+            case.restriction.accused_role,
+        )
+        if has_new_owner and (wait := uow.store(WaitStore).get(case.case_id)):
+            uow.store(WaitStore).put(case.case_id, reassign_wait(wait, case))
+        return
+    if has_time_limit(case):
+        calendar = uow.store(WorkingYears).calendar
+        uow.store(WaitStore).put(case.case_id, start_wait(case, calendar, known_at=uow.now))
+    elif before is not None and has_time_limit(before):
+        uow.store(WaitStore).put(case.case_id, None)
+
+
+def find_own_category(uow: UnitOfWork, case: Case) -> Category | None:
+    """Return a case's category if it is in force, so that a rule may route the case by it."""
+    category = find_category(uow, case.category)
+    return category if is_category_of(case, category) else None

@@ -1,0 +1,53 @@
+"""Decides whether reports come from several households of one building. Pure."""
+
+import re
+from collections.abc import Iterable, Iterator
+from itertools import combinations
+from uuid import UUID
+
+from chassis.folding import fold_text
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import By
+
+_NUMBERS = re.compile(r"\d+")
+_FLAT_DIGITS = 3
+
+
+def get_place(case: Case) -> str:
+    """Return the code of a report's building, or of its grid if it names none."""
+    return case.building.code if case.building else case.grid
+
+
+def are_several(reports: Iterable[Case]) -> bool:
+    """Return whether two reports are known to come from different households."""
+    return any(_differ(one, other) for one, other in combinations(reports, 2))
+
+
+def _differ(one: Case, other: Case) -> bool:
+    """Return whether something tells two reports' households apart, and nothing says that they are one."""
+    found = list(_compare(one, other))
+    return bool(found) and not any(found)
+
+
+def _compare(one: Case, other: Case) -> Iterator[bool]:
+    """Yield, for each fact that both reports have, whether it is the same."""
+    if (resident := _get_resident(one)) and (second := _get_resident(other)):
+        yield resident == second
+    if one.household and other.household:
+        yield one.household == other.household
+    elif (flat := _read_flat(one)) and (next_flat := _read_flat(other)):
+        # 101 may be short for 1单元101.
+        yield all(a == b for a, b in zip(reversed(flat), reversed(next_flat), strict=False))
+
+
+def _get_resident(case: Case) -> UUID | None:
+    """Return the resident or caller who reported. Staff report for many homes, so they tell nothing."""
+    is_resident = case.reported_by is By.RESIDENT or (case.is_relayed and not case.interests.reporter_roles)
+    return case.reporter_id if is_resident else None
+
+
+def _read_flat(case: Case) -> list[str]:
+    """Return the numbers of an address that ends in the number of a flat, without that of its building."""
+    address = case.address.replace(case.building.name.zh, "") if case.building else case.address
+    numbers = _NUMBERS.findall(fold_text(address))
+    return numbers if numbers and len(numbers[-1]) >= _FLAT_DIGITS else []

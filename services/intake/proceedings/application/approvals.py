@@ -1,0 +1,58 @@
+"""Tells registry of the approvals of applications, for its lists of residents."""
+
+import sqlalchemy as sa
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.intake.approval_events import Approval, ApprovalChanged
+from contracts.procedures import Finding
+from services.intake.case.model.absence import is_secret
+from services.intake.case.model.case import Case
+from services.intake.case.model.proceeding import get_application, get_decision
+from services.intake.case.store.repository import CaseStore
+
+_BATCH_SIZE = 200
+_NOTE = sa.text("""
+INSERT INTO approval_feed (case_id) VALUES (:case_id) ON CONFLICT (case_id) DO UPDATE SET pending = true
+""")
+_TAKE = sa.text("""
+UPDATE approval_feed SET pending = false, sent = sent + 1
+WHERE case_id IN (SELECT case_id FROM approval_feed WHERE pending LIMIT :limit FOR UPDATE SKIP LOCKED)
+RETURNING case_id, sent
+""")
+
+
+def get_approval(case: Case) -> Approval | None:
+    """Return the approval that an application stands for now; None if there is none, or it is secret."""
+    if is_secret(case):
+        return None
+    application, decision = get_application(case), get_decision(case)
+    if not (application and decision and case.reporter_id) or decision.finding is not Finding.APPROVED:
+        return None
+    return Approval(person_id=case.reporter_id, code=application.item.code, department=decision.department)
+
+
+def note_approval(case: Case, before: Case | None, uow: UnitOfWork) -> None:
+    """Note that a step has changed a case's approval, so that `publish_approvals` sends it."""
+    if case.has_papers and get_approval(case) != (before and get_approval(before)):
+        uow.connection.execute(_NOTE, {"case_id": case.case_id})
+
+
+def publish_approvals(database: Database) -> None:
+    """Send the present approval of each noted case, in batches."""
+    while _publish_batch(database) == _BATCH_SIZE:
+        pass
+
+
+def _publish_batch(database: Database) -> int:
+    with database.writing(Context.for_system()) as uow:
+        taken = uow.connection.execute(_TAKE, {"limit": _BATCH_SIZE}).all()
+        cases = CaseStore.find(uow.connection, [case_id for case_id, _ in taken]) if taken else {}
+        for case_id, sent in taken:
+            event, subject = (
+                ApprovalChanged(case_id=case_id, approval=get_approval(cases[case_id])),
+                f"approval:{case_id}",
+            )
+            uow.outbox.event(event, subject=subject, sequence=sent, ordering_key=subject)
+        return len(taken)

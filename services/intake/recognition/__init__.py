@@ -1,0 +1,1 @@
+"""The rules and the model that recognise a danger to life in a text."""
