@@ -141,7 +141,9 @@ def fill(
             lives = [build_case_records(case, calendar, random, now=until) for case in batch]
             cases = [life.case for life in lives]
             tasks = [
-                build_order_records(case, limits[case.category], random) for case in cases if case.category
+                build_order_records(case, limits[case.classification.category], random)
+                for case in cases
+                if case.classification.category
             ]
             handled = [task for task in tasks if task is not None]
             _save_in_transaction(intake, lives, _save_case)

@@ -25,8 +25,8 @@ def list_step_actors(database: Database, principal: Principal, query: ListStepAc
         raise NotFound
     # A grid worker can report in confidence too.
     was_confidential = case.confidential or any(each.step is Step.LIFT_CONFIDENTIALITY for each in entries)
-    is_hidden = was_confidential or case.reporter_id is None
-    hidden = {case.reporter_id, entries[0].actor} if is_hidden else set()
+    is_hidden = was_confidential or case.report.reporter_id is None
+    hidden = {case.report.reporter_id, entries[0].actor} if is_hidden else set()
     return StepActors(
         items=tuple(
             StepActor(position=each.position, account_id=each.actor)

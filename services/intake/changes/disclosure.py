@@ -19,7 +19,7 @@ from services.intake.reference.repository import DepartmentStore
 
 def may_tell_department(connection: Connection, case: Case, department: str | None) -> bool:
     """Return whether a department of a case may know who is behind it."""
-    if department is None or not case.handled_by(department):
+    if department is None or not case.work.handled_by(department):
         return False
     if department == COMMUNITY_WORK:
         return not is_secret(case)
@@ -43,7 +43,7 @@ def list_visible_absences(
     if is_reader and (principal.has(*CENTRE) or is_window):
         return list_absences(case)
     is_handler = find_department_disclosure(principal, case) is not None
-    if is_handler and may_tell_department(connection, case, principal.department_at(case.community)):
+    if is_handler and may_tell_department(connection, case, principal.department_at(case.place.community)):
         return list_absences(case)
     return ()
 

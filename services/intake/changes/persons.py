@@ -2,7 +2,6 @@
 
 import msgspec
 import sqlalchemy as sa
-from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -69,7 +68,7 @@ def note_missed_absences(database: Database) -> None:
 
 def note_absence(case: Case, absence: Absence, uow: UnitOfWork) -> Case:
     """Save an absence in a locked case, which then no longer waits for an absent reporter's answer."""
-    tells_lead = not case.returned and may_tell_department(uow.connection, case, case.lead)
+    tells_lead = not case.work.returned and may_tell_department(uow.connection, case, case.work.lead)
     outcome = steps.note_absence(case, absence, tells_lead=tells_lead, now=uow.now)
     if outcome.case is case:
         return case
@@ -108,11 +107,11 @@ def _follow_applicant(case: Case, event: PersonChanged, uow: UnitOfWork) -> None
     # A rescuer needs the place of the danger, and a move would reveal a secret applicant.
     if is_secret(case) or case.danger.is_active or (grid := find_grid(uow, event.grid or "")) is None:
         return
-    building = case.building.code if case.building else case.watch_building
+    building = case.place.building.code if case.place.building else case.place.watch_building
     if event.change not in LOCAL_MOVES and building == event.building:
         return
-    moved = replace(
-        case, address="", point=None, building=None, household=None, watch_building=event.building
+    moved = case.with_changes(
+        address="", point=None, building=None, household=None, watch_building=event.building
     )
     if case.state in STILL_OPEN:
         transfer(moved, grid, MovedWith.APPLICANT, uow)

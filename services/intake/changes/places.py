@@ -34,11 +34,11 @@ LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 
 def transfer(case: Case, to: Grid, moved_with: MovedWith, uow: UnitOfWork) -> None:
     """Save a locked case in its new grid. A community's mediator does not go with it to another community."""
-    if (case.community, case.grid) == (to.community, to.code):
+    if (case.place.community, case.place.grid) == (to.community, to.code):
         save(Outcome(case, (), ()), uow)
         return
     outcome = move(case, to, moved_with=moved_with, now=uow.now)
-    if case.lead == COMMUNITY_WORK and case.community != to.community:
+    if case.work.lead == COMMUNITY_WORK and case.place.community != to.community:
         outcome = chain_step(outcome, lambda moved: release_mediator(moved, now=uow.now))
     save(outcome, uow)
 
@@ -54,7 +54,9 @@ def follow_buildings(database: Database) -> None:
 
 
 def _follow_building(case: Case, uow: UnitOfWork) -> bool:
-    building = uow.store(PlaceStore).get(case.building.code if case.building else case.watch_building or "")
+    building = uow.store(PlaceStore).get(
+        case.place.building.code if case.place.building else case.place.watch_building or ""
+    )
     grid = find_grid(uow, building.parent) if building and building.parent else None
     if grid is not None:
         transfer(case, grid, MovedWith.BUILDING, uow)
@@ -63,9 +65,9 @@ def _follow_building(case: Case, uow: UnitOfWork) -> bool:
 
 def move(case: Case, to: Grid, *, moved_with: MovedWith | None = None, now: datetime) -> Outcome:
     """划转: move a case to another grid, and remember its former place. Pure."""
-    left = (code for code in (case.community, case.grid) if code not in (to.community, to.code))
-    former = tuple(dict.fromkeys((*case.former_places, *left)))
-    came_from = {"from_community": case.community, "from_grid": case.grid}
+    left = (code for code in (case.place.community, case.place.grid) if code not in (to.community, to.code))
+    former = tuple(dict.fromkeys((*case.place.former_places, *left)))
+    came_from = {"from_community": case.place.community, "from_grid": case.place.grid}
     cause = {"moved_with": moved_with} if moved_with else {}
     return advance(
         case,
@@ -89,5 +91,5 @@ def move_all(database: Database) -> None:
             goes_to = map_destinations(changes, places.get, to_local_day(uow.now))
             found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH_SIZE)
             for case in found:
-                save(move(case, goes_to[case.community, case.grid], now=uow.now), uow)
+                save(move(case, goes_to[case.place.community, case.place.grid], now=uow.now), uow)
         moved = len(found)

@@ -34,16 +34,16 @@ def apply_staff_change(event: AccountOpened, uow: UnitOfWork) -> None:
     store.prefetch(ids)
     absence = Absence(person_id=event.account_id, cause=None if event.roles else AbsenceCause.LEFT_POST)
     for found in filter(None, map(store.get, ids)):
-        is_own_report = found.reported_by is By.GRID_WORKER and found.is_reported_by(event.account_id)
+        is_own_report = found.report.reported_by is By.GRID_WORKER and found.is_reported_by(event.account_id)
         case = note_absence(found, absence, uow) if is_own_report else found
         if get_mediation(case).mediator_id == event.account_id and not _works_for_lead(event, case):
             save(release_mediator(case, now=uow.now), uow)
 
 
 def _works_for_lead(account: AccountOpened, case: Case) -> bool:
-    if case.lead == COMMUNITY_WORK:
-        return account.community == case.community and not _LOCAL_ROLES.isdisjoint(account.roles)
-    return Role.DEPARTMENT in account.roles and account.department == case.lead
+    if case.work.lead == COMMUNITY_WORK:
+        return account.community == case.place.community and not _LOCAL_ROLES.isdisjoint(account.roles)
+    return Role.DEPARTMENT in account.roles and account.department == case.work.lead
 
 
 EVENTS = (on(AccountOpened, apply_staff_change),)

@@ -41,8 +41,8 @@ def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetim
         # Only the dispatcher ends the wait for a secret reporter.
         is_awaited = case.state is State.AWAITING_REPORTER and is_secret(case)
         return _tell(noted, {"news": news}, now) if is_awaited else Outcome(noted, (), ())
-    fields = {"news": news, "lead": case.lead if tells_lead else None, "for_window": not is_secret(case)}
-    if is_secret(case) or (case.lead is not None and not tells_lead):
+    fields = {"news": news, "lead": case.work.lead if tells_lead else None, "for_window": not is_secret(case)}
+    if is_secret(case) or (case.work.lead is not None and not tells_lead):
         return _tell(noted, fields | {"needs_conclusion": False}, now)
     return advance(
         noted,
@@ -63,7 +63,7 @@ def note_alarm_news(case: Case, event: WatchAlarmUpdated, *, now: datetime) -> O
         detail={"alarm_news": event.news, **({"alarm_news_by": event.by} if event.by else {})},
         event_fields={
             "news": AbsenceNews.ALARM_ANSWERED if is_answered else AbsenceNews.ALARM_STANDS,
-            "lead": None if case.returned else case.lead,
+            "lead": None if case.work.returned else case.work.lead,
         },
     )
 
@@ -82,15 +82,15 @@ def release_mediator(case: Case, *, now: datetime) -> Outcome:
     mediation = get_mediation(case)
     if mediation.mediator_id is None or case.state not in UNRESOLVED:
         return Outcome(case, (), ())
-    released = replace(
-        case, proceeding=replace(get_record(case), mediation=replace(mediation, mediator_id=None))
+    released = case.with_changes(
+        proceeding=replace(get_record(case), mediation=replace(mediation, mediator_id=None))
     )
     return advance(
         released,
         check_timer_step(case, Step.NOTE_ABSENCE, now),
         Actor(By.SYSTEM, now),
         detail={"absent_part": "mediator", "absence": AbsenceCause.LEFT_POST},
-        event_fields={"news": AbsenceNews.MEDIATOR_LEFT, "lead": case.lead},
+        event_fields={"news": AbsenceNews.MEDIATOR_LEFT, "lead": case.work.lead},
     )
 
 
@@ -104,5 +104,5 @@ def _needs_conclusion(case: Case) -> bool:
 
 def _tell(case: Case, fields: Values, now: datetime) -> Outcome:
     """Emit the event without a timeline entry."""
-    counted = replace(case, emitted=case.emitted + 1)
+    counted = case.with_changes(emitted=case.emitted + 1)
     return Outcome(counted, (build_event(CaseAbsenceNoted, case, now, fields),), ())

@@ -27,7 +27,7 @@ def escalate(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outco
     alarm = case.current_alarm
     if not case.holds_danger or case.state not in UNSIGNED or alarm.in_flood:
         return None
-    since = max(alarm.since, case.state_since) if case.signed else alarm.since
+    since = max(alarm.since, case.state_since) if case.work.signed else alarm.since
     outcome = Outcome(case.with_danger(alarm=replace(alarm, escalated_at=now)), (), ())
     for level in levels:
         if (alarm.escalated_at or since) < since + timedelta(minutes=level.after_min) <= now:
@@ -54,7 +54,7 @@ def alert_if_unheard(case: Case, *, now: datetime) -> Outcome:
     if not case.unheard or case.state not in STILL_OPEN:
         return Outcome(case, (), ())
     return Outcome(
-        replace(case, emitted=case.emitted + 1), (build_event(CaseRecordingUnheard, case, now, {}),), ()
+        case.with_changes(emitted=case.emitted + 1), (build_event(CaseRecordingUnheard, case, now, {}),), ()
     )
 
 

@@ -101,8 +101,8 @@ def list_dangers(database: Database, principal: Principal, _query: ListDangers) 
 
 
 def _dismiss(case: Case, dismissal: DismissDanger, uow: UnitOfWork) -> CaseReceipt:
-    named = find_category(uow, case.category)
-    is_only_rescue = get_recogniser(uow).is_only_rescue(case.category)
+    named = find_category(uow, case.classification.category)
+    is_only_rescue = get_recogniser(uow).is_only_rescue(case.classification.category)
     if not is_category_of(case, named):
         named = None
     outcome = danger_steps.dismiss(
@@ -127,19 +127,19 @@ def _build_danger_view(
         version=case.version,
         state=case.state,
         status=case.danger.status,
-        text="\n".join(filter(None, (case.text, *case.later_words, *spoken))),
-        address=case.address,
+        text="\n".join(filter(None, (case.report.text, *case.report.later_words, *spoken))),
+        address=case.place.address,
         withheld=rescue.confidential and rescue.redaction is None,
-        community=case.community,
-        grid=case.grid,
-        reported_at=case.reported_at,
+        community=case.place.community,
+        grid=case.place.grid,
+        reported_at=case.report.reported_at,
         confirms_at=case.danger.due_at,
         rule=None if found is None else found.rule,
         words=None if found is None else found.words,
-        lead=destination.department if destination and alarms.can_be_dispatched(rescue) else rescue.lead,
-        moves_to=plan.rescuer.department if plan.rescuer and rescue.lead else None,
+        lead=destination.department if destination and alarms.can_be_dispatched(rescue) else rescue.work.lead,
+        moves_to=plan.rescuer.department if plan.rescuer and rescue.work.lead else None,
         beyond_limit=case.danger.beyond_limit,
-        anonymous=case.anonymous,
+        anonymous=case.report.anonymous,
         certain=case.certain,
         denied=case.danger_denied,
         rescue_id=case.danger.rescue_id,

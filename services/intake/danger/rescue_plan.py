@@ -31,7 +31,7 @@ class RescuePlan(NamedTuple):
     def needs_second_case(self, case: Case) -> bool:
         """Return whether the case is a repair that goes on beside the rescue."""
         return self.rescuer is not None and (
-            self.named is not None or case.lead is not None or case.is_complaint or bool(case.recused)
+            self.named is not None or case.work.lead is not None or case.is_complaint or bool(case.recused)
         )
 
 
@@ -42,19 +42,24 @@ def plan_rescue(
     category: Callable[[str], Category | None],
 ) -> RescuePlan:
     """Choose who rescues: the case's department, the danger rule's department, or the district's fallback."""
-    codes = (case.category, found and found.category, recogniser.other_category, recogniser.general_rescue)
+    codes = (
+        case.classification.category,
+        found and found.category,
+        recogniser.other_category,
+        recogniser.general_rescue,
+    )
     named, of_rule, other, last_resort = (category(code) if code else None for code in codes)
     if named is not None and named.traits.meaning != case.traits.meaning:
         named = None
     # The community answers a neighbour watch, whose address registry shows beside this case alone.
-    is_made_for_it = case.reported_by is By.SYSTEM or case.danger.rescue_of is not None
+    is_made_for_it = case.report.reported_by is By.SYSTEM or case.danger.rescue_of is not None
     is_rescue = (
         recogniser.is_rescue(named.code, found) if named else was_rescue(case.traits, found and found.rule)
     )
     if case.recused:
         # The department of a review's category has usually answered before.
         return RescuePlan(named, of_rule or other or last_resort)
-    if named is None and case.lead is None:
+    if named is None and case.work.lead is None:
         return RescuePlan(None, of_rule or other or last_resort)
     return RescuePlan(named, None if is_made_for_it or is_rescue else of_rule or other)
 
@@ -75,8 +80,9 @@ def rescue_beside_repair(
     """Dispatch the rescue as a second case, and let the repair proceed as if it had no danger."""
     case, rescuer = step.case, plan.rescuer
     assert rescuer is not None, "the plan needs a second case"
-    new = replace(
-        splitting.build_second_case(replace(case, reported_at=now, occurred_at=now), second),
+    new = splitting.build_second_case(
+        case.with_changes(reported_at=now, occurred_at=now), second
+    ).with_changes(
         category=rescuer.code,
         stated_traits=rescuer.traits,
         danger=Danger(
@@ -90,10 +96,10 @@ def rescue_beside_repair(
     if case.is_complaint:
         # Kind and place, without the accusation.
         kind = case.current_alarm.kind or rescuer.name
-        new, evidence = replace(new, text=kind, redaction=Redaction(text=kind), accusation=None), ()
+        new, evidence = new.with_changes(text=kind, redaction=Redaction(text=kind), accusation=None), ()
     reported = splitting.record_second(new, case, second.grid, evidence, now=now)
     repair = later_danger.add_link(step, new)._replace(
-        case=replace(case.with_danger(rescue_id=new.case_id), split_with=(*case.split_with, new.case_id))
+        case=case.with_danger(rescue_id=new.case_id).with_changes(split_with=(*case.split_with, new.case_id))
     )
     if case.state is State.REPORTED and not waits_for_dispatcher(case.with_danger(is_active=False)):
         repair = alarms.dispatch_if_possible(repair, plan.named, now=now)
@@ -107,7 +113,7 @@ def is_called_off(case: Case) -> bool:
     return (
         case.danger.rescue_of is not None
         and not case.danger.is_active
-        and case.returned
+        and case.work.returned
         and case.state is State.CLASSIFIED
     )
 

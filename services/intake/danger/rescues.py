@@ -26,7 +26,7 @@ from services.intake.reference.repository import find_category
 def recognise_danger(case: Case, recogniser: Recogniser) -> Recognition | None:
     """Return the danger found in all the texts of a case's reporter, and in a transcript that raised it."""
     spoken = case.machine_words if case.current_alarm.transcribed else ()
-    return recogniser.recognise(case.typed_text, case.address, *case.later_words, *spoken)
+    return recogniser.recognise(case.report.typed_text, case.place.address, *case.report.later_words, *spoken)
 
 
 def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> Outcome:
@@ -41,7 +41,7 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
     if not (is_live(case) and alarms.is_confirmed(case)):
         return step
     recogniser = get_recogniser(uow)
-    is_rescue = recogniser.is_rescue(case.category, None)
+    is_rescue = recogniser.is_rescue(case.classification.category, None)
     if is_chosen and not is_rescue and case.danger.rescue_of is not None:
         raise Invalid(
             "a rescue needs a rescue category; to call it off, dismiss the danger", field="category"
@@ -52,7 +52,7 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
         return rescue_plan.rescue_in_own_case(step, plan, now=uow.now)
     grid = get_current_grid(uow, case)
     # The latest words come first: they are likelier to tell of the danger.
-    text = "\n".join((*reversed(case.later_words), case.text)).strip()[:MAX_TEXT_LENGTH]
+    text = "\n".join((*reversed(case.report.later_words), case.report.text)).strip()[:MAX_TEXT_LENGTH]
     second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, text)
     outcome = rescue_plan.rescue_beside_repair(step, plan, second, now=uow.now)
     save(outcome.second, uow)
@@ -71,7 +71,7 @@ def merge_back(case: Case, uow: UnitOfWork) -> CaseReceipt | None:
     if case.danger.rescue_of is None or not rescue_plan.is_called_off(case):
         return None
     repair, merged = load_for_command(uow, case.danger.rescue_of), uow.store(MergedStore)
-    if repair.aside_at:
+    if repair.ending.aside_at:
         return None
     merged.put(repair.case_id, (*(merged.get(repair.case_id) or ()), case.case_id))
     return save(rescue_plan.merge_back(case, repair, now=uow.now), uow)

@@ -86,7 +86,10 @@ def dismiss(
     """
     actor = authorize_actor(case, Step.DISMISS_DANGER, principal, command.expected_version, now=now)
     row = check_step(case, Step.DISMISS_DANGER, actor)
-    was_routed = case.category is not None and case.category == case.current_alarm.routed_to
+    was_routed = (
+        case.classification.category is not None
+        and case.classification.category == case.current_alarm.routed_to
+    )
     is_called_off = is_only_rescue or was_routed or case.danger.rescue_of is not None
     dismissed = replace(
         case.danger, is_active=False, status=DangerStatus.DISMISSED, due_at=None, rescue_id=None

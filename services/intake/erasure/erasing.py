@@ -115,7 +115,7 @@ def _remove_file(case: Case, media_id: UUID | None) -> Case:
         case.redaction, files=tuple(each for each in case.redaction.files if each != media_id)
     )
     documents = tuple(each for each in case.documents if each.media_id != media_id)
-    return replace(case, documents=documents, redaction=redaction)
+    return case.with_changes(documents=documents, redaction=redaction)
 
 
 def _list_unused_files(database: Database, media_id: UUID | None) -> tuple[UUID, ...]:

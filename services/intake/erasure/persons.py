@@ -86,7 +86,7 @@ def erase_person(database: Database, context: Context, query: ErasePerson) -> bo
 
 def _list_paper_erasures(case: Case, person: DeletedPerson, now: datetime) -> list[Erasure]:
     """Return an erasure for each photo of a deleted applicant's papers, once the application has ended."""
-    if not (case.has_papers and _is_settled(case) and case.reporter_id in list_accounts(person)):
+    if not (case.has_papers and _is_settled(case) and case.report.reporter_id in list_accounts(person)):
         return []
     return [
         Erasure(
@@ -101,7 +101,7 @@ def _list_paper_erasures(case: Case, person: DeletedPerson, now: datetime) -> li
 
 
 def _is_settled(case: Case) -> bool:
-    return case.closed_at is not None or case.aside_at is not None
+    return case.ending.closed_at is not None or case.ending.aside_at is not None
 
 
 def _find_own_wording(connection: Connection, case: Case, known: Wording) -> Wording:
@@ -110,7 +110,9 @@ def _find_own_wording(connection: Connection, case: Case, known: Wording) -> Wor
         each for each in reads.load_timeline(connection, case.case_id) if case.is_reported_by(each.actor)
     )
     later = (each.detail.get(key, "") for each in steps for key in ("answer", "reason", "text"))
-    found = add_stated_wording(known, "。".join((case.text, case.address, *case.later_words, *later)))
+    found = add_stated_wording(
+        known, "。".join((case.report.text, case.place.address, *case.report.later_words, *later))
+    )
     if case.redaction is None:
         return found
     # If somebody else's number vanished from what local staff read, they would know whose report it is.

@@ -30,9 +30,9 @@ _DESTROY = sa.text(
 
 def load_sealed_documents(connection: Connection, case: Case) -> Documents:
     """Return the sealed documents of a case as they are now; none if it has no seal."""
-    if case.seal is None:
+    if case.ending.seal is None:
         return {}
-    found = {("text", ""): seal.text_document(case.text)}
+    found = {("text", ""): seal.text_document(case.report.text)}
     found |= {("evidence", str(each.media_id)): seal.evidence_document(each) for each in case.documents}
     for entry in reads.load_timeline(connection, case.case_id):
         if entry.step is Step.ARCHIVE and not entry.late:

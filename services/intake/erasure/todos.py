@@ -21,8 +21,8 @@ def _find(connection: Connection, principal: Principal, _now: datetime) -> Itera
             case_id=case.case_id,
             number=case.number,
             state=case.state,
-            community=case.community,
-            grid=case.grid,
+            community=case.place.community,
+            grid=case.place.grid,
             confidential=case.confidential,
         )
 

@@ -74,7 +74,7 @@ def carry_over_misses(database: Database) -> None:
 def keep_late_answer(main: Case, uow: UnitOfWork) -> None:
     """Keep the miss of a case's previous cycle, which an answer in time would otherwise undo."""
     entries = uow.store(Timeline).timeline_of(main)
-    earlier = [each for each in entries if each.cycle < main.cycle and not each.late]
+    earlier = [each for each in entries if each.cycle < main.work.cycle and not each.late]
     before, own = (reduce(Tally.with_entry, each, _start_tally(entries[0])) for each in (earlier, entries))
     is_late = before.answered and not before.answered_in_time and before.lead not in own.missed_by
     if is_late and before.lead and before.due_at and main.state in _TAKING_OVER:

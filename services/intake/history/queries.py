@@ -51,7 +51,7 @@ def list_case_history(database: Database, principal: Principal, query: ListCaseH
     homes = {each.person_id: each.household for each in query.subject.residents}
     entries = [
         _build_entry(case, waits.get(case.case_id), homes, now)
-        if case.community in principal.communities
+        if case.place.community in principal.communities
         else _limit_to_progress(_build_entry(case, None, homes, now), case)
         for case in found.values()
     ]
@@ -78,23 +78,25 @@ def _build_entry(
     case: Case, wait: Wait | None, homes: Mapping[UUID, str | None], now: datetime
 ) -> HistoryEntry:
     application, decision = get_application(case), get_decision(case)
-    is_open = case.closed_at is None and case.aside_at is None
+    is_open = case.ending.closed_at is None and case.ending.aside_at is None
     is_application = case.procedure is Procedure.APPLICATION
     return HistoryEntry(
         kind=HistoryKind.APPLICATION if is_application else HistoryKind.REPORT,
         id=case.case_id,
         case_id=case.case_id,
         number=case.number,
-        title=application.item.name if application else case.text[:EXCERPT_CHARACTERS],
+        title=application.item.name if application else case.report.text[:EXCERPT_CHARACTERS],
         state=case.state,
         is_open=is_open,
-        at=case.reported_at,
+        at=case.report.reported_at,
         due_at=get_deadline(case, wait).due_at if is_open else None,
         is_late=is_open and is_overdue(case, wait, now),
-        person_id=case.reporter_id if is_application or case.reporter_id in homes else None,
-        submitter_id=case.submitter_id if case.submitter_id != case.reporter_id else None,
-        household=homes.get(case.reporter_id) if case.reporter_id else None,
-        department=case.lead,
+        person_id=case.report.reporter_id if is_application or case.report.reporter_id in homes else None,
+        submitter_id=case.report.submitter_id
+        if case.report.submitter_id != case.report.reporter_id
+        else None,
+        household=homes.get(case.report.reporter_id) if case.report.reporter_id else None,
+        department=case.work.lead,
         missing_papers=application.missing if application and case.state in UNRESOLVED else (),
         finding=decision.finding if decision else None,
     )

@@ -46,9 +46,9 @@ _CITY_TICKET = sa.text(
 
 def add_tickets(connection: Connection, view: CaseView, case: Case, principal: Principal) -> CaseView:
     """Return a view with the case's ticket, the returns that it has to deal with, and its linked cases."""
-    is_call = case.channel is Channel.HOTLINE
+    is_call = case.report.channel is Channel.HOTLINE
     # With the city's number, another resident could ask the city who has called.
-    if not (is_call or case.city_due_at or view.supporters) or _find_own(principal, case) is None:
+    if not (is_call or case.work.city_due_at or view.supporters) or _find_own(principal, case) is None:
         return view
     return replace(
         view,
@@ -70,7 +70,7 @@ def _list_returns(connection: Connection, case: Case, principal: Principal) -> I
         is_merged = own.case_id != case.case_id
         disclosure = find_merged_disclosure(principal, own, case) if is_merged else _find_own(principal, own)
         if disclosure is not None and disclosure.access is not Access.PROGRESS:
-            said = hide_unreadable(own, disclosure).additions[row.addition :]
+            said = hide_unreadable(own, disclosure).report.additions[row.addition :]
             yield CityReturn(ticket=row.number, at=row.at, times=row.times, text=said[0].text if said else "")
 
 
@@ -87,7 +87,7 @@ def _list_links(connection: Connection, case_id: UUID, principal: Principal) -> 
 
 def find_city_ticket(connection: Connection, case: Case) -> CityTicket | None:
     """Return the ticket of the city's 12345 platform from which a case was made."""
-    if case.channel is not Channel.HOTLINE:
+    if case.report.channel is not Channel.HOTLINE:
         return None
     row = connection.execute(_CITY_TICKET, {"case_id": case.case_id}).mappings().first()
     return None if row is None else msgspec.convert(dict(row), CityTicket)

@@ -62,19 +62,19 @@ def find_changed(database: Database, principal: Principal, wordings: list[AddTic
 
 def _list_additions(ticket: Ticket, case: Case, wording: AddTicketChanges) -> list[str]:
     """Return the texts that tell a case what is new in a wording."""
-    said = [case.text, *(each.text for each in case.additions)]
+    said = [case.report.text, *(each.text for each in case.report.additions)]
     sentences = _split_sentences(wording.text)
     # The city's file still has the erased words, which must not come back.
-    if not (case.text and sentences) or any(BLACK in each for each in (*said, case.address)):
+    if not (case.report.text and sentences) or any(BLACK in each for each in (*said, case.place.address)):
         return []
     bare = (each.removeprefix(_BEFORE_WORDS).removeprefix(BEFORE_REASON) for each in said)
     known = {key for each in bare for key in _split_sentences(each)}
     words = "".join(sentence for key, sentence in sentences.items() if not _is_known(key, known))
     additions = [_BEFORE_WORDS + words] if words else []
     is_marked = mark_address(wording.address) in ticket.address_marks
-    if not is_marked and _normalise(wording.address) not in _normalise(case.address):
+    if not is_marked and _normalise(wording.address) not in _normalise(case.place.address):
         additions.append(_BEFORE_ADDRESS + wording.address)
-    return additions[: max(0, MAX_ADDITIONS - len(case.additions))]
+    return additions[: max(0, MAX_ADDITIONS - len(case.report.additions))]
 
 
 def _split_sentences(text: str) -> dict[str, str]:

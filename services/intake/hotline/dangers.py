@@ -104,7 +104,7 @@ def _get_or_report_numbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Tick
     row, earlier = command.row, uow.store(RaisedDangers).get(command.fingerprint)
     if earlier is not None and uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket)) is None:
         case = load_for_command(uow, earlier.case_id)
-        is_recent = is_live(case) or uow.now - case.reported_at < _CORRECTED_WITHIN
+        is_recent = is_live(case) or uow.now - case.report.reported_at < _CORRECTED_WITHIN
         if is_recent and case_view.find_city_ticket(uow.connection, case) is None:
             tickets.attach(row, case.case_id, uow)
             return TicketReceipt(case_id=case.case_id, new=True)
@@ -119,7 +119,7 @@ def _get_or_report_unnumbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Ti
     """
     row, store = command.row, uow.store(RaisedDangers)
     if (known := uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket))) is not None:
-        address = load_for_command(uow, known.case_id).address
+        address = load_for_command(uow, known.case_id).place.address
         if row.address == GUESSED or (
             address and address in {row.address, row.address.removesuffix(f" {GUESSED}")}
         ):
@@ -145,7 +145,7 @@ def _was_blacked_out(passage: str, case: Case) -> bool:
 
 def _list_raised_texts(case: Case) -> list[str]:
     """Return the parts of a case's texts, if the case was ever reported as a danger."""
-    said = (case.text, case.address, *(each.text for each in case.additions))
+    said = (case.report.text, case.place.address, *(each.text for each in case.report.additions))
     return [] if case.danger.status is None else [part for each in said for part in each.split(REMARKS)]
 
 
@@ -168,9 +168,9 @@ def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork)
         case_id=uuid7(),
         text=_join_passages([text, f"原案件 {case.number}"], uow)[0],
         occurred_at=None,
-        grid=case.grid if find_grid(uow, case.grid) else row.grid,
-        address=case.address or row.address,
-        caller=row.caller or case.reporter_id,
+        grid=case.place.grid if find_grid(uow, case.place.grid) else row.grid,
+        address=case.place.address or row.address,
+        caller=row.caller or case.report.reporter_id,
         confidential=row.confidential or case.confidential,
     )
     return report(tickets.build_report(second, now=uow.now), uow).case_id
@@ -180,7 +180,7 @@ def _takes_additions(case: Case) -> bool:
     return (
         case.state not in {State.CANCELLED, State.ARCHIVED}
         and By.HOTLINE in list_roles(case, Step.ADD_TEXT)
-        and len(case.additions) < MAX_ADDITIONS
+        and len(case.report.additions) < MAX_ADDITIONS
     )
 
 

@@ -8,7 +8,6 @@ from datetime import datetime
 from uuid import UUID
 
 import sqlalchemy as sa
-from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -61,13 +60,13 @@ _TO_REMIND = (
 
 def advance_deadline(case: Case, due_at: datetime | None, uow: UnitOfWork) -> None:
     """Give a locked case a ticket's deadline at once, unless it has an earlier one that is still ahead."""
-    if due_at is not None and not (case.city_due_at and uow.now < case.city_due_at < due_at):
+    if due_at is not None and not (case.work.city_due_at and uow.now < case.work.city_due_at < due_at):
         _set_deadline(case, due_at, uow)
 
 
 def _set_deadline(case: Case, due_at: datetime | None, uow: UnitOfWork) -> None:
-    if case.city_due_at != due_at:
-        changed = replace(case, city_due_at=due_at, city_reminded=None)
+    if case.work.city_due_at != due_at:
+        changed = case.with_changes(city_due_at=due_at, city_reminded=None)
         _announce(changed, CaseCityDeadlineChanged, {"city_due_at": due_at}, uow)
 
 
@@ -111,15 +110,15 @@ def _remind_batch(database: Database) -> int:
         unchanged = [each for each in locked if each.version == found[each.case_id].version]
         for case in unchanged:
             row = found[case.case_id]
-            _remind(replace(case, city_reminded=row.reminder), row.waits_for, uow)
+            _remind(case.with_changes(city_reminded=row.reminder), row.waits_for, uow)
         return len(unchanged)
 
 
 def _remind(case: Case, waits_for: str | None, uow: UnitOfWork) -> None:
-    if (due_at := case.city_due_at) is None:
+    if (due_at := case.work.city_due_at) is None:
         return
     holders: Values = (
-        {"lead": case.lead, "co_handlers": case.co_handlers}
+        {"lead": case.work.lead, "co_handlers": case.work.co_handlers}
         if waits_for is None
         # A caller owes the city nothing; the dispatcher can stop waiting for the answer.
         else {"waits_for": By.DISPATCHER if waits_for == By.REPORTER else waits_for}
@@ -129,4 +128,4 @@ def _remind(case: Case, waits_for: str | None, uow: UnitOfWork) -> None:
 
 def _announce(case: Case, kind: type[CaseEvent], fields: Values, uow: UnitOfWork) -> None:
     event = build_event(kind, case, uow.now, fields)
-    save(Outcome(replace(case, emitted=case.emitted + 1), (event,), ()), uow)
+    save(Outcome(case.with_changes(emitted=case.emitted + 1), (event,), ()), uow)

@@ -33,8 +33,8 @@ from services.intake.hotline import (
     tickets,
     todos,
 )
-from services.intake.hotline.importing import queries as import_queries
 from services.intake.hotline.case_view import add_tickets
+from services.intake.hotline.importing import queries as import_queries
 
 # The reply to a merged ticket quotes the result of its main case.
 _OF_CASE = sa.or_(sa.column("case_id") == CASE_ID, sa.column("handled_as") == CASE_ID)

@@ -29,12 +29,14 @@ def find_progress(database: Database, principal: Principal, query: FindProgress)
         main = reads.find_case(connection, reads.find_main_id(connection, case) or case.case_id)
         shown = case if main is None or _is_secret(main) else main
         wait = WaitStore.find(connection, [shown.case_id]).get(shown.case_id)
-    due = get_current_deadline(shown.state, wait, due_at=shown.due_at, provisional=shown.due_provisional)
+    due = get_current_deadline(
+        shown.state, wait, due_at=shown.work.due_at, provisional=shown.work.due_provisional
+    )
     return FoundProgress(
         case=ProgressOfCase(
             number=case.number,
             state=shown.state,
-            lead=shown.lead,
+            lead=shown.work.lead,
             due_at=due.due_at,
             waits_for=due.waits_for,
             incident_id=shown.current_incident or UNSET,

@@ -55,7 +55,7 @@ def return_ticket(command: ReturnTicket, uow: UnitOfWork) -> ReturnReceipt:
         number=clean_text(command.returned_as, "ticket"),
         marks=command.notice.marks,
         was_due_at=ticket.due_at,
-        addition=len(case.additions),
+        addition=len(case.report.additions),
     )
     returned = replace(
         ticket, case_id=case.case_id, due_at=due_at, round=ticket.round + 1, returns=(*ticket.returns, record)
@@ -84,11 +84,11 @@ def _choose_deadline(
 def _start_linked_case(case: Case, command: ReturnTicket, uow: UnitOfWork) -> Case:
     """Report a case again, with its caller, place and privacy. The old one stays as it is."""
     grid = get_current_grid(uow, case)
-    text = case.text or clean_text(command.row_text, "text")
+    text = case.report.text or clean_text(command.row_text, "text")
     second = splitting.SecondCase(
         uuid5(command.command_id, "case"), take_case_number(uow, grid.district), grid, text
     )
-    new = splitting.build_second_case(replace(case, reported_at=uow.now), second)
+    new = splitting.build_second_case(case.with_changes(reported_at=uow.now), second)
     save(splitting.record_second(new, case, grid, (), now=uow.now), uow)
     uow.store(Links).append(Link(case_id=new.case_id, earlier_id=case.case_id, is_return=True))
     return load_for_command(uow, new.case_id)

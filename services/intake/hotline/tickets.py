@@ -281,7 +281,7 @@ def build_views(connection: Connection, found: Sequence[Ticket], principal: Prin
     corrections = defaultdict[UUID, list[str]](list)
     for entry in reads.list_result_corrections(connection, main_ids.values()):
         main = cases[entry.case_id]
-        if entry.cycle == main.cycle and find_disclosure(principal, main) is not None:
+        if entry.cycle == main.work.cycle and find_disclosure(principal, main) is not None:
             corrections[main.case_id].append(entry.detail["text"])
     views = []
     for each in found:
@@ -304,25 +304,25 @@ def _build_view(
         due_at=ticket.due_at,
         case_id=case.case_id,
         number=case.number,
-        excerpt=seen.text[:EXCERPT_CHARACTERS],
+        excerpt=seen.report.text[:EXCERPT_CHARACTERS],
         handled_as=main.case_id,
         state=main.state,
-        lead=main.lead,
-        refusal=main.refusal,
-        closed_at=main.closed_at,
+        lead=main.work.lead,
+        refusal=main.ending.refusal,
+        closed_at=main.ending.closed_at,
         # The score of a main case is another reporter's.
-        score=case.score,
+        score=case.ending.score,
         corrections=tuple(corrections),
         danger=is_live(main),
         certain=main.certain if is_live(main) else msgspec.UNSET,
         withheld=withheld,
         # The city's file still has the erased words, which must not be offered as a new wording.
-        text_digest=None if withheld or BLACK in seen.text else hash_ticket_text(seen.text),
+        text_digest=None if withheld or BLACK in seen.report.text else hash_ticket_text(seen.report.text),
         confidential=case.confidential or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
-        category=(is_open and main.category) or msgspec.UNSET,
-        meaning=main.meaning if is_open and main.category else msgspec.UNSET,
-        grid=main.grid if is_open else msgspec.UNSET,
+        category=(is_open and main.classification.category) or msgspec.UNSET,
+        meaning=main.meaning if is_open and main.classification.category else msgspec.UNSET,
+        grid=main.place.grid if is_open else msgspec.UNSET,
         returns=build_standing(ticket, case, main),
     )
 
@@ -336,7 +336,7 @@ def build_standing(ticket: Ticket, case: Case, main: Case) -> ReturnStanding:
     ]
     return ReturnStanding(
         outcome=_choose_outcome(case, main),
-        has_ended=main.state in WITH_RESULT or main.aside_at is not None,
+        has_ended=main.state in WITH_RESULT or main.ending.aside_at is not None,
         times=len(ticket.returns),
         marks=tuple(mark for each in ticket.returns for mark in each.marks),
         former_due_ats=tuple(filter(None, (*returned, *earlier))),
@@ -350,7 +350,7 @@ def _choose_outcome(case: Case, main: Case) -> ReturnOutcome:
         return ReturnOutcome.ADDED
     if case.state is State.MERGED:
         return ReturnOutcome.SEPARATED
-    if case.aside_at is not None:
+    if case.ending.aside_at is not None:
         return ReturnOutcome.RESTORED
     can_reopen = case.state is not State.ARCHIVED and not result_stands(case)
     return ReturnOutcome.REOPENED if can_reopen else ReturnOutcome.NEW_CASE

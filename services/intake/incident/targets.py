@@ -57,7 +57,9 @@ class JoinTarget(msgspec.Struct, frozen=True, kw_only=True):
 
     def covers(self, case: Case) -> bool:
         """Return whether a case lies in the area: by its building if it has one, otherwise by its grid."""
-        return self.covers_place(case.community, case.grid, case.building.code if case.building else None)
+        return self.covers_place(
+            case.place.community, case.place.grid, case.place.building.code if case.place.building else None
+        )
 
     def covers_place(self, community: str, grid: str, building: str | None) -> bool:
         """Return whether a building lies in the area.

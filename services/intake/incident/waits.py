@@ -70,7 +70,7 @@ def list_waits(connection: Connection, now: datetime) -> list[Wait]:
 
 
 def _list_waits_of_open(incident: Incident, main: Case) -> Iterator[Wait]:
-    if incident.latest is None or incident.opened_at is None or main.closed_at is not None:
+    if incident.latest is None or incident.opened_at is None or main.ending.closed_at is not None:
         return
     if main.state not in UNRESOLVED:
         yield Wait(incident, TodoKind.INCIDENT_END, main.state_since)

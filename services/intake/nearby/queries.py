@@ -103,7 +103,7 @@ def get_following(database: Database, principal: Principal, query: GetMatterFoll
         follows=follows,
         may_unfollow=own is not None and own.from_case == case.case_id,
         may_urge=urging.may_urge(case, wait, account, follows=follows, now=now),
-        urged_today=account in case.list_urgers_on_day(now),
+        urged_today=account in case.work.list_urgers_on_day(now),
     )
 
 
@@ -145,19 +145,19 @@ def _build_view(
     photo = case.released_photo
     return PublicMatter(
         case_id=case.case_id,
-        category=case.category or "",
-        community=case.community,
-        grid=case.grid,
-        building=case.building,
+        category=case.classification.category or "",
+        community=case.place.community,
+        grid=case.place.grid,
+        building=case.place.building,
         state=case.state,
-        lead=case.lead,
-        reported_at=case.reported_at,
-        closed_at=case.closed_at,
+        lead=case.work.lead,
+        reported_at=case.report.reported_at,
+        closed_at=case.ending.closed_at,
         due_at=urging.get_deadline(case, wait).due_at,
         overdue=urging.is_overdue(case, wait, now),
         reports=supporters + 1,
         households=households,
-        urged_at=case.urged_at,
+        urged_at=case.work.urged_at,
         picture=None
         if photo is None
         else Evidence(media_id=photo.media_id, sha256=photo.sha256, kind=photo.kind),

@@ -44,5 +44,5 @@ def write(case: Case, command: AddNote, principal: Principal, *, now: datetime) 
 
 def hand_over(case: Case, to: UUID, *, now: datetime) -> tuple[Case, CaseEvent]:
     """Return the case with its event count increased, and the hand-over event."""
-    updated = msgspec.structs.replace(case, emitted=case.emitted + 1)
+    updated = case.with_changes(emitted=case.emitted + 1)
     return updated, build_event(CaseHandedOver, case, now, {"to": to})

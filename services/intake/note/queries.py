@@ -91,12 +91,12 @@ def _may_call_reporter(principal: Principal, case: Case) -> bool:
 
 
 def _find_earlier_at_place(connection: Connection, case: Case) -> list[Case]:
-    around = (None,) * 4 if case.point is None else compute_bounding_box(case.point, SAME_PLACE_M)
+    around = (None,) * 4 if case.place.point is None else compute_bounding_box(case.place.point, SAME_PLACE_M)
     sides = dict(zip(("west", "east", "south", "north"), around, strict=True))
     params = {
-        "grid": case.grid,
-        "address": case.address,
-        "before": case.reported_at,
+        "grid": case.place.grid,
+        "address": case.place.address,
+        "before": case.report.reported_at,
         "limit": MAX_EARLIER_CASES,
     }
     return CaseStore.read(connection, _SAME_PLACE, {**params, **sides})
@@ -104,9 +104,9 @@ def _find_earlier_at_place(connection: Connection, case: Case) -> list[Case]:
 
 def _find_earlier_by_reporter(connection: Connection, case: Case) -> list[Case]:
     # Staff who take a report without a caller are its reporter themselves.
-    if case.reporter_id is None or (case.is_relayed and case.interests.reporter_roles):
+    if case.report.reporter_id is None or (case.report.is_relayed and case.interests.reporter_roles):
         return []
-    params = {"reporter_id": case.reporter_id, "before": case.reported_at, "limit": _LOOKED_AT}
+    params = {"reporter_id": case.report.reporter_id, "before": case.report.reported_at, "limit": _LOOKED_AT}
     return CaseStore.read(connection, _SAME_REPORTER, params)
 
 
@@ -118,11 +118,11 @@ def _build_earlier_views(cases: Iterable[Case], principal: Principal) -> tuple[v
         views.EarlierCase(
             case_id=case.case_id,
             number=case.number,
-            excerpt=case.text[:EXCERPT_CHARACTERS],
+            excerpt=case.report.text[:EXCERPT_CHARACTERS],
             state=case.state,
-            category=case.category,
+            category=case.classification.category,
             meaning=case.meaning,
-            reported_at=case.reported_at,
+            reported_at=case.report.reported_at,
         )
         for case in seen[:MAX_EARLIER_CASES]
     )

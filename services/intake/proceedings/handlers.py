@@ -46,7 +46,7 @@ def conclude(command: ConcludeCase, uow: UnitOfWork) -> CaseReceipt:
     """作出结论: record a conclusion that the case's procedure allows."""
     case = load_for_caller(uow, command.case_id)
     outcome = conclusion.conclude(case, command, uow.principal, now=uow.now)
-    procedure_guards.check_reviewers(case, [case.lead])
+    procedure_guards.check_reviewers(case, [case.work.lead])
     absences.check_conclusion(case, command, list_visible_absences(uow.connection, case, uow.principal))
     if command.finding is not Finding.DISCONTINUED:
         _RULES[case.procedure].check_conclusion(case, command)

@@ -32,8 +32,8 @@ def get_problem(database: Database, principal: Principal, query: GetRecurringPro
         summary, now = reads.get_summary(connection, principal, query.problem_id), cell_now(connection)
         problem = Problems.find(connection, [query.problem_id])[query.problem_id]
         cases = CaseStore.find(connection, summary.case_ids)
-    reported = [each.reported_at for each in cases.values()]
-    closed = [each.closed_at for each in cases.values() if each.closed_at]
+    reported = [each.report.reported_at for each in cases.values()]
+    closed = [each.ending.closed_at for each in cases.values() if each.ending.closed_at]
     return RecurringProblem(
         summary=summary,
         cases=tuple(_build_case_view(cases[each], principal) for each in summary.case_ids),
@@ -51,12 +51,12 @@ def _build_case_view(case: Case, principal: Principal) -> ProblemCase:
     return ProblemCase(
         case_id=case.case_id,
         number=case.number,
-        excerpt=case.text[:EXCERPT_CHARACTERS] if may_read(principal, case) else "",
+        excerpt=case.report.text[:EXCERPT_CHARACTERS] if may_read(principal, case) else "",
         state=case.state,
-        reported_at=case.reported_at,
-        closed_at=case.closed_at,
-        building=case.building if exactly else None,
-        point=case.point if exactly else None,
+        reported_at=case.report.reported_at,
+        closed_at=case.ending.closed_at,
+        building=case.place.building if exactly else None,
+        point=case.place.point if exactly else None,
     )
 
 

@@ -3,10 +3,12 @@
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from types import MappingProxyType
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
+from uuid import UUID
 
 from contracts.vocabulary import Point
 from services.distance import measure_distance_m
+from services.intake.reference.meanings import FIRST_MEANING
 from services.intake.search.terms import list_pairs
 from services.intake.search.wording import TextComparer
 
@@ -16,32 +18,19 @@ LATELY = timedelta(days=30)
 _SUGGESTED = 0.25
 
 
-class Comparable(Protocol):
-    """The fields of a case that are compared with a new report."""
+class OpenCase(NamedTuple):
+    """The fields of an open case that are compared with a new report, and displayed."""
 
-    @property
-    def category(self) -> str | None:
-        """The category code of the case."""
-
-    @property
-    def meaning(self) -> int:
-        """The meaning that the code had when the case got it."""
-
-    @property
-    def grid(self) -> str:
-        """The grid code of the case."""
-
-    @property
-    def point(self) -> Point | None:
-        """The coordinates of the case."""
-
-    @property
-    def text(self) -> str:
-        """The text of the report."""
-
-    @property
-    def reported_at(self) -> datetime:
-        """The time of the report."""
+    case_id: UUID
+    number: str
+    category: str | None
+    grid: str
+    point: Point | None
+    text: str
+    reported_at: datetime
+    is_classified: bool = False
+    confidential: bool = False
+    meaning: int = FIRST_MEANING
 
 
 class DraftReport(NamedTuple):
@@ -60,17 +49,17 @@ class DraftReport(NamedTuple):
     meanings: Mapping[str, int] = MappingProxyType({})
 
 
-class Match[C: Comparable](NamedTuple):
+class Match(NamedTuple):
     """A possible duplicate with its score; `distance_m` is None if either position is unknown."""
 
-    case: C
+    case: OpenCase
     likeness: float
     distance_m: float | None
 
 
-def find_best_matches[C: Comparable](
-    cases: Iterable[C], draft: DraftReport, *, comparer: TextComparer, now: datetime, limit: int
-) -> list[Match[C]]:
+def find_best_matches(
+    cases: Iterable[OpenCase], draft: DraftReport, *, comparer: TextComparer, now: datetime, limit: int
+) -> list[Match]:
     """Return the possible duplicates of a draft report, best match first."""
     if not list_pairs(draft.text):
         draft = draft._replace(text="")
@@ -78,9 +67,7 @@ def find_best_matches[C: Comparable](
     return sorted(found, key=lambda each: each.likeness, reverse=True)[:limit]
 
 
-def _score_match[C: Comparable](
-    case: C, draft: DraftReport, comparer: TextComparer, now: datetime
-) -> Match[C] | None:
+def _score_match(case: OpenCase, draft: DraftReport, comparer: TextComparer, now: datetime) -> Match | None:
     """Score a case by place, category, text and age; None if it is too far away or unrelated."""
     away = None if case.point is None or draft.point is None else measure_distance_m(case.point, draft.point)
     is_near = case.grid == draft.grid if away is None else away <= NEAR_M
@@ -103,7 +90,7 @@ def _score_match[C: Comparable](
     return Match(case, same_category + words + closeness - age, away)
 
 
-def _get_present_category(case: Comparable, draft: DraftReport) -> str | None:
+def _get_present_category(case: OpenCase, draft: DraftReport) -> str | None:
     """Return a case's category, unless its code means something else today."""
     present = draft.meanings.get(case.category or "")
     return case.category if present is None or present == case.meaning else None

@@ -78,11 +78,6 @@ def normalise(text: str) -> str:
     return " ".join(_RUN.findall(fold_text(text)))
 
 
-def indexed_fields(case: object) -> IndexedFields:
-    """Return the indexed fields of a case, given as a value or as a database row."""
-    return IndexedFields(*(getattr(case, name) for name in IndexedFields._fields))
-
-
 def index_entry(case: IndexedFields) -> IndexEntry:
     """Build the search index entry of a case."""
     text, address = normalise(case.text), normalise(case.address)

@@ -78,7 +78,7 @@ def get_table_page(database: Database, principal: Principal, query: GetTablePage
     items = tuple(_build_row(each, principal, counts=counts.get(each.case.case_id)) for each in shown)
     if meaning is not None:
         items = tuple(
-            add_matches(row, meaning, each.case.text, related=row.case_id not in counts)
+            add_matches(row, meaning, each.case.report.text, related=row.case_id not in counts)
             for row, each in zip(items, shown, strict=True)
         )
     return TablePage(items=items, total=total, open=still_open, late=late, related=len(related))
@@ -98,7 +98,9 @@ def list_exported_cases(database: Database, principal: Principal, query: ListExp
         raise Invalid(f"at most {EXPORT_BATCH_SIZE} at a time", field="case_ids")
     with database.reading() as connection:
         shown = list(_load_visible_cases(connection, principal, query.case_ids))
-        categories = CategoryStore.find(connection, list({each.case.category or "" for each in shown}))
+        categories = CategoryStore.find(
+            connection, list({each.case.classification.category or "" for each in shown})
+        )
         numbers, now = load_own_numbers(connection), cell_now(connection)
     return ExportedCases(items=tuple(_build_exported(each, categories, numbers, now=now) for each in shown))
 
@@ -197,7 +199,9 @@ def _load_visible_cases(
         disclosure = find_disclosure(principal, case) or find_department_disclosure(principal, case)
         if disclosure is not None or case.case_id in supported:
             wait = waits.get(case.case_id)
-            due = get_current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+            due = get_current_deadline(
+                case.state, wait, due_at=case.work.due_at, provisional=case.work.due_provisional
+            )
             yield _Shown(hide_unreadable(case, disclosure or OF_OTHER_RESIDENTS), due)
 
 
@@ -205,12 +209,12 @@ def _build_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> T
     case = shown.case
     derived: dict[str, Any] = {
         "step": SIX_STEPS[case.state],
-        "attempts": len(case.attempts),
-        "excerpt": case.text[:EXCERPT_CHARACTERS],
-        "address": case.address or None,
+        "attempts": len(case.work.attempts),
+        "excerpt": case.report.text[:EXCERPT_CHARACTERS],
+        "address": case.place.address or None,
         "mine": case.is_reported_by(principal.account),
         "counts": counts,
-        "city_due_at": case.city_due_at or UNSET,
+        "city_due_at": case.work.city_due_at or UNSET,
         "is_incident": case.is_incident or UNSET,
     }
     return TableRow(**_collect_fields(TableRow, shown) | derived)
@@ -239,7 +243,7 @@ def _build_exported(
 def _collect_fields(view: type[TableRow | ExportedCase], shown: _Shown) -> dict[str, Any]:
     """Return the fields that a view shares with a case and its deadline."""
     due, names = shown.due._asdict(), view.__struct_fields__
-    of_case = copy_fields(shown.case, view)
+    of_case = copy_fields(shown.case, names)
     return of_case | {name: value for name, value in due.items() if name in names}
 
 

@@ -15,7 +15,7 @@ from services.intake.recognition.recogniser import Recognition
 
 def may_be_transcribed(case: Case) -> bool:
     """Return whether a case's recordings may go to a speech server: not if it is secret, or may accuse."""
-    is_secret = case.confidential or case.anonymous or case.restriction.is_hidden
+    is_secret = case.confidential or case.report.anonymous or case.restriction.is_hidden
     return not (is_secret or case.may_accuse_unread or case.has_papers)
 
 
@@ -36,8 +36,7 @@ def add_transcript(
     documents = tuple(
         replace(each, transcript=text) if each.media_id == media_id else each for each in case.documents
     )
-    case = replace(
-        case,
+    case = case.with_changes(
         documents=documents,
         danger=alarms.suspect_from_transcript(case, found, now=now),
         emitted=case.emitted + 1,
@@ -51,4 +50,4 @@ def remove_transcripts(case: Case, media_ids: Collection[UUID]) -> Case:
     documents = (
         replace(each, transcript="") if each.media_id in media_ids else each for each in case.documents
     )
-    return replace(case, documents=tuple(documents))
+    return case.with_changes(documents=tuple(documents))

@@ -124,7 +124,7 @@ def _build_cursor(last: Case, wait: Wait | None, order: PageOrder) -> TriageCurs
         denied=last.danger_denied,
         resembles=last.danger.resembles,
     )
-    return TriageCursor(rank, last.reported_at, last.case_id, due_at)
+    return TriageCursor(rank, last.report.reported_at, last.case_id, due_at)
 
 
 def _read_page_ids(
@@ -165,20 +165,22 @@ def _read_page_ids(
 
 def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
     """Return the summary fields of a case, plus its full text."""
-    due = get_current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+    due = get_current_deadline(
+        case.state, wait, due_at=case.work.due_at, provisional=case.work.due_provisional
+    )
     disclosure = Disclosure(exactly=True, papers=False)
     excerpt, unheard = build_excerpt(case, disclosure), {each.media_id for each in case.unheard_recordings}
     return {
-        **copy_fields(case, CaseSummary),
+        **copy_fields(case, CaseSummary.__struct_fields__),
         **due._asdict(),
         "case_id": case.case_id,
-        "city_due_at": case.city_due_at or msgspec.UNSET,
+        "city_due_at": case.work.city_due_at or msgspec.UNSET,
         **{name: getattr(excerpt, name) for name in ("excerpt", "address", "picture")},
-        "text": case.text,
+        "text": case.report.text,
         "transcripts": list_transcripts(hide_unreadable(case, disclosure), unheard) or msgspec.UNSET,
         "step": SIX_STEPS[case.state],
-        "attempts": len(case.attempts),
-        "mine": case.reporter_id is not None and case.reporter_id == principal.account,
+        "attempts": len(case.work.attempts),
+        "mine": case.report.reporter_id is not None and case.report.reporter_id == principal.account,
     }
 
 
@@ -206,7 +208,7 @@ def _apply_local_leads(
 def _join_words(case: Case) -> str:
     """Return the typed text, followed by the transcripts that no person has replaced with her own words."""
     spoken = (each.transcript for each in case.unheard_recordings)
-    return "\n".join(filter(None, (case.typed_text, *spoken)))
+    return "\n".join(filter(None, (case.report.typed_text, *spoken)))
 
 
 def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, ...]:
@@ -216,7 +218,11 @@ def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, .
     community. A report that mentions a staff post may be a complaint however it is worded, so the category
     for complaints is added as its last suggestion.
     """
-    named = case.category if suggester.get_meaning(case.category) == case.traits.meaning else None
+    named = (
+        case.classification.category
+        if suggester.get_meaning(case.classification.category) == case.traits.meaning
+        else None
+    )
     code = named if named and case.traits.procedure is Procedure.COMPLAINT else suggester.staff_complaint
     guessed = () if case.is_complaint else suggester.suggest_categories(_join_words(case), named=named)
     may_accuse = case.is_complaint or case.may_accuse_unread or any(map(names_post, case.machine_words))

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import Any
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -20,7 +20,7 @@ from services.intake.case.model.expressions import ACCUSED_ROLE, IS_CONFIDENTIAL
 from services.intake.case.model.states import State
 from services.intake.case.model.tables import cases
 from services.intake.reference.meanings import FIRST_MEANING, Meanings, index_meanings
-from services.intake.search.similarity import LATELY, NEAR_M, DraftReport, Match, find_best_matches
+from services.intake.search.similarity import LATELY, NEAR_M, DraftReport, Match, OpenCase, find_best_matches
 from services.intake.search.terms import list_pairs
 from services.intake.search.wording import TextComparer
 from services.intake.suggestion.suggesting import load_categories_in_force
@@ -69,21 +69,6 @@ def _select_nearby() -> Query:
 _NEARBY = _select_nearby()
 
 
-class OpenCase(NamedTuple):
-    """The fields of an open case that are compared and displayed."""
-
-    case_id: UUID
-    number: str
-    category: str | None
-    grid: str
-    point: Point | None
-    text: str
-    reported_at: datetime
-    is_classified: bool
-    confidential: bool
-    meaning: int = FIRST_MEANING
-
-
 def load_meanings(connection: Connection, now: datetime) -> Meanings:
     """Return the present meaning of each category in force."""
     return index_meanings(load_categories_in_force(connection, to_local_day(now)).values())
@@ -116,7 +101,7 @@ def find_duplicates(
 
 
 def _pick_duplicates(
-    report: Case,
+    new: Case,
     likely_category: str | None,
     nearby: list[OpenCase],
     comparer: TextComparer,
@@ -125,11 +110,11 @@ def _pick_duplicates(
     meanings: Meanings,
 ) -> tuple[SimilarCase, ...]:
     suggested = frozenset([likely_category] if likely_category else [])
-    draft = DraftReport(None, report.point, report.grid, report.text, suggested, meanings=meanings)
-    if not list_pairs(report.text):
+    draft = DraftReport(None, new.place.point, new.place.grid, new.report.text, suggested, meanings=meanings)
+    if not list_pairs(new.report.text):
         return ()
     # Merging a confidential report with an open one could give its reporter away.
-    offered = (each for each in nearby if each.confidential == report.confidential)
+    offered = (each for each in nearby if each.confidential == new.confidential)
     ranked = find_best_matches(offered, draft, comparer=comparer, now=now, limit=len(nearby))
     matches, classified = (
         ranked[:_MAX_DUPLICATES],
@@ -137,10 +122,10 @@ def _pick_duplicates(
     )
     if classified is not None and classified not in matches:
         matches[-1] = classified
-    return tuple(_build_view(each, report.community) for each in matches)
+    return tuple(_build_view(each, new.place.community) for each in matches)
 
 
-def _build_view(found: Match[OpenCase], community: str) -> SimilarCase:
+def _build_view(found: Match, community: str) -> SimilarCase:
     return SimilarCase(
         case_id=found.case.case_id,
         number=found.case.number,
@@ -156,13 +141,14 @@ def _load_open_cases_near(
     connection: Connection, reports: list[Case], *, since: datetime
 ) -> dict[UUID, list[OpenCase]]:
     squares = [
-        (None,) * 4 if each.point is None else compute_bounding_box(each.point, NEAR_M) for each in reports
+        (None,) * 4 if each.place.point is None else compute_bounding_box(each.place.point, NEAR_M)
+        for each in reports
     ]
     params = {
         "since": since,
         "id": [each.case_id for each in reports],
-        "community": [each.community for each in reports],
-        "grid": [each.grid for each in reports],
+        "community": [each.place.community for each in reports],
+        "grid": [each.place.grid for each in reports],
         **{side: [each[n] for each in squares] for n, side in enumerate(_SIDES)},
     }
     found: dict[UUID, list[OpenCase]] = defaultdict(list)

@@ -1,8 +1,8 @@
 """The query for nearby open cases, which helps a reporter avoid a duplicate report."""
 
 from datetime import datetime
+from uuid import UUID
 
-import msgspec
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
@@ -25,7 +25,7 @@ from services.intake.case.access.disclosure import (
 from services.intake.case.lifecycle.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle.table import roles_of
 from services.intake.case.model import validation
-from services.intake.case.model.case import Case
+from services.intake.case.model.case import Case, copy_fields
 from services.intake.case.model.states import Step
 from services.intake.case.queries.views import build_excerpt
 from services.intake.case.steps.publicity import is_public
@@ -34,7 +34,7 @@ from services.intake.case.store.merged import count_households
 from services.intake.case.store.reads import Support
 from services.intake.case.store.repository import CaseStore
 from services.intake.reference.public_categories import load_public_meanings
-from services.intake.search.similarity import LATELY, NEAR_M, DraftReport, Match, find_best_matches
+from services.intake.search.similarity import LATELY, NEAR_M, DraftReport, OpenCase, find_best_matches
 from services.intake.search.wording import Rarity, TextComparer
 from services.intake.suggestion.suggesting import get_suggester
 from services.intake.triage.duplicates import load_meanings
@@ -77,21 +77,24 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
             draft = draft._replace(suggested=frozenset(suggested))
         draft = draft._replace(meanings=load_meanings(connection, now))
         public = load_public_meanings(connection)
-        cases = (
-            _restrict_to_visible(each, principal)
+        cases: dict[UUID, Case] = {
+            each.case_id: _restrict_to_visible(each, principal)
             for each in list_open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
             if is_public(each, public) or find_disclosure(principal, each) is not None
             if not _is_unlisted(each) or each.is_reported_by(principal.account)
             if not is_kept_from_session(principal, each)
-        )
+        }
+        compared = (OpenCase(**copy_fields(each, OpenCase._fields)) for each in cases.values())
         # The district's rarity of a word would show whether hidden reports use it.
-        found = find_best_matches(cases, draft, comparer=TextComparer(Rarity()), now=now, limit=MAX_RESULTS)
+        found = find_best_matches(
+            compared, draft, comparer=TextComparer(Rarity()), now=now, limit=MAX_RESULTS
+        )
         ids = [each.case.case_id for each in found]
         support = reads.load_support_by_case(connection, ids, principal.account)
         households = count_households(connection, ids)
     return NearbyCases(
         items=tuple(
-            _build_view(each, support[key], households[key], principal)
+            _build_view(cases[key], each.distance_m, support[key], households[key], principal)
             for key, each in zip(ids, found, strict=True)
         )
     )
@@ -106,13 +109,13 @@ def _restrict_to_visible(case: Case, principal: Principal) -> Case:
     """Return the case as the caller may see it, with rounded coordinates if the exact ones are hidden."""
     disclosure = find_disclosure(principal, case) or OF_OTHER_RESIDENTS
     seen = hide_unreadable(case, disclosure)
-    if disclosure.exactly or case.point is None:
+    if disclosure.exactly or case.place.point is None:
         return seen
     rough = Point(
-        longitude_deg=round(case.point.longitude_deg, _ROUGH_DIGITS),
-        latitude_deg=round(case.point.latitude_deg, _ROUGH_DIGITS),
+        longitude_deg=round(case.place.point.longitude_deg, _ROUGH_DIGITS),
+        latitude_deg=round(case.place.point.latitude_deg, _ROUGH_DIGITS),
     )
-    return msgspec.structs.replace(seen, point=rough)
+    return seen.with_changes(point=rough)
 
 
 def _parse_point(query: ListNearbyCases) -> Point | None:
@@ -121,20 +124,22 @@ def _parse_point(query: ListNearbyCases) -> Point | None:
     return validation.clean_point(Point(longitude_deg=query.longitude_deg, latitude_deg=query.latitude_deg))
 
 
-def _build_view(found: Match[Case], support: Support, households: int, principal: Principal) -> NearbyCase:
-    case, excerpt = found.case, build_excerpt(found.case, Disclosure())
+def _build_view(
+    case: Case, distance_m: float | None, support: Support, households: int, principal: Principal
+) -> NearbyCase:
+    excerpt = build_excerpt(case, Disclosure())
     return NearbyCase(
         case_id=case.case_id,
-        category=case.category or "",
+        category=case.classification.category or "",
         meaning=case.meaning,
         excerpt=mask_numbers(excerpt.excerpt),
-        distance_m=None if found.distance_m is None else round(found.distance_m),
-        reported_at=case.reported_at,
+        distance_m=None if distance_m is None else round(distance_m),
+        reported_at=case.report.reported_at,
         supporters=support.number,
         households=households,
         mine=support.own or case.is_reported_by(principal.account),
         picture=excerpt.picture,
-        grid=case.grid,
+        grid=case.place.grid,
         state=case.state,
     )
 

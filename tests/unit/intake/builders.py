@@ -21,7 +21,7 @@ from contracts.intake.views.cases import Channel
 from contracts.procedures import UNRESTRICTED
 from contracts.vocabulary import Evidence, Kind, MediaKind, Point, Urgency
 from services.intake.case.lifecycle.advancing import Outcome
-from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.case import Case, CaseId, build_case
 from services.intake.case.model.states import By, State
 from services.intake.case.steps import external_events, reporting
 from services.intake.case.steps.reporting import ReportContext
@@ -149,17 +149,17 @@ def a_fact(kind: type[WorkOrderEvent], case: Case, **fields: Any) -> WorkOrderEv
         },
     }
     common: dict[str, Any] = {
-        "order_id": case.order_id or an_id(f"order {case.cycle}"),
+        "order_id": case.work.order_id or an_id(f"order {case.work.cycle}"),
         "case_id": case.case_id,
         "number": case.number,
-        "cycle": case.cycle,
+        "cycle": case.work.cycle,
         "department": "CGJ",
         "category": "0202",
         "kind": Kind.COMPONENT,
         "urgency": Urgency.NORMAL,
-        "community": case.community,
+        "community": case.place.community,
         "restriction": UNRESTRICTED,
-        "grid": case.grid,
+        "grid": case.place.grid,
         "at": NOW,
     }
     return kind(**(common | extras.get(kind, {}) | fields))
@@ -217,7 +217,7 @@ def a_case(**fields: Any) -> Case:
     given |= fields
     if given["category"] is not None:
         given.setdefault("stated_traits", traits_of(given["category"], given["kind"], given["urgency"]))
-    return Case(**given)
+    return build_case(**given)
 
 
 def after_facts(case: Case, *kinds: type[WorkOrderEvent]) -> Case:

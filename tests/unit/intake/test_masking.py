@@ -98,9 +98,9 @@ def test_the_phone_numbers_of_a_text_can_be_dialled(text, phones):
 def test_a_department_reads_the_account_number_that_redactions_and_neighbours_do_not_get() -> None:
     text = "供热户号30012345，电话2881502"
     seen = hide_unreadable(a_case(text=text), Disclosure(access=Access.MASKED))
-    assert (seen.text, mask_numbers(text)) == ("供热户号30012345，电话****", "供热户号****，电话****")
+    assert (seen.report.text, mask_numbers(text)) == ("供热户号30012345，电话****", "供热户号****，电话****")
 
 
 def test_an_account_number_does_not_give_an_anonymous_reporter_away() -> None:
     case = a_case(text="供热户号30012345", reporter_id=None)
-    assert hide_unreadable(case, Disclosure(access=Access.MASKED)).text == "供热户号****"
+    assert hide_unreadable(case, Disclosure(access=Access.MASKED)).report.text == "供热户号****"

@@ -205,7 +205,7 @@ class Loop:
         case = self.case
         assert case is not None
         wait = self.services["intake"].tables[cases.WaitStore].get(case.case_id)
-        return get_current_deadline(case.state, wait, due_at=case.due_at, provisional=False)
+        return get_current_deadline(case.state, wait, due_at=case.work.due_at, provisional=False)
 
     def orders(self) -> list[WorkOrder]:
         """Return the case's orders, oldest first."""

@@ -58,8 +58,8 @@ def agree(loop: Loop) -> None:
     assert (loop.order and loop.order.state) in TOGETHER[loop.case.state], (loop.case.state, loop.order)
     if loop.case.state in {State.IN_PROGRESS, State.SUSPENDED, State.ANSWERED}:
         assert loop.order is not None
-        assert (loop.case.order_id, loop.case.cycle) == (loop.order.id, loop.order.cycle)
-        assert loop.case.lead == loop.order.lead
+        assert (loop.case.work.order_id, loop.case.work.cycle) == (loop.order.id, loop.order.cycle)
+        assert loop.case.work.lead == loop.order.lead
 
 
 _ENDS_EARLY = ("withdraw", "refuse", "merge", "convene")

@@ -52,7 +52,7 @@ def test_such_words_do_not_hold_up_urgent_work_whose_address_only_its_department
 def test_an_accusation_that_is_added_later_makes_the_case_confidential():
     loop = reported("路灯不亮", CATEGORY)
     send(loop, AddText, REPORTER, text=GIFT)
-    assert hide_unreadable(loop.case, find_disclosure(WORKER, loop.case)).additions == ()
+    assert hide_unreadable(loop.case, find_disclosure(WORKER, loop.case)).report.additions == ()
 
 
 def test_no_category_opens_a_declared_complaint_but_a_repair_can_be_split_off():
@@ -104,6 +104,6 @@ def test_its_danger_reaches_a_rescuer_at_once_with_kind_and_place_alone():
     send(loop, AddText, REPORTER, text=GIFT)
     (rescue,) = (each for each in loop.cases() if each.danger.rescue_of)
     seen = hide_unreadable(rescue, find_department_disclosure(OFFICERS["ZJJ"], rescue))
-    assert (seen.text, seen.address, seen.split_with) == ("燃气泄漏", "5号楼", ())
+    assert (seen.report.text, seen.place.address, seen.split_with) == ("燃气泄漏", "5号楼", ())
     assert GIFT not in str(rescue)
     assert loop.case.state == "reported"

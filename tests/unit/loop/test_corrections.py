@@ -74,7 +74,7 @@ def test_the_category_of_another_department_moves_the_order_there(before: tuple[
     case = case_of(loop)
     assert orders_of(loop)[1:] == [("ZJJ", "offered", PIPES)]
     assert (loop.orders()[0].is_running, loop.orders()[0].waits) == (False, None)
-    assert (case.state, case.lead, case.co_handlers, due_day(loop)) == (
+    assert (case.state, case.work.lead, case.work.co_handlers, due_day(loop)) == (
         State.CLASSIFIED,
         "ZJJ",
         ("GDS",),
@@ -84,7 +84,7 @@ def test_the_category_of_another_department_moves_the_order_there(before: tuple[
 
 def test_after_the_answer_only_the_category_changes_and_the_next_cycle_has_its_limit() -> None:
     loop = after("classify", "CGJ signs", "excuse the helper", "CGJ completes", f"correct to {PIPES}")
-    assert (case_of(loop).lead, orders_of(loop)) == ("CGJ", [("CGJ", "completed", CATEGORY)])
+    assert (case_of(loop).work.lead, orders_of(loop)) == ("CGJ", [("CGJ", "completed", CATEGORY)])
     loop.walk("pass the check", "be dissatisfied")
     assert (orders_of(loop)[-1], due_day(loop)) == (("CGJ", "offered", PIPES), "06-25")
 
@@ -120,10 +120,14 @@ def test_only_the_reporter_undoes_a_withdrawal() -> None:
 
 def test_an_unmerged_case_gets_a_new_order_in_the_same_cycle() -> None:
     loop = after("report another", "classify", "merge", "unmerge")
-    assert (case_of(loop).state, case_of(loop).master_id, case_of(loop).lead) == (State.REPORTED, None, None)
+    assert (case_of(loop).state, case_of(loop).master_id, case_of(loop).work.lead) == (
+        State.REPORTED,
+        None,
+        None,
+    )
     loop.walk("classify")
     assert orders_of(loop) == [("CGJ", "recalled", CATEGORY), ("CGJ", "offered", CATEGORY)]
-    assert case_of(loop).cycle == 1
+    assert case_of(loop).work.cycle == 1
 
 
 @pytest.mark.parametrize(
@@ -168,7 +172,7 @@ def test_a_question_does_not_cancel_merged_reports() -> None:
     loop.wait(days=14)
     assert (case_of(loop).state, loop.deadline().waits_for) == (State.REPORTED, "dispatcher")
     loop.walk("answer the question")
-    assert case_of(loop).answer is not None
+    assert case_of(loop).report.answer is not None
 
 
 def test_a_main_case_is_not_withdrawn() -> None:
@@ -182,7 +186,12 @@ def test_a_lapse_and_a_refusal_are_undone() -> None:
     assert case_of(loop).state is State.CANCELLED
     loop.walk("restore", "refuse", "restore")
     case = case_of(loop)
-    assert (case.state, case.cancelled_for, case.refusal, case.aside_at) == (State.REPORTED, None, None, None)
+    assert (case.state, case.ending.cancelled_for, case.ending.refusal, case.ending.aside_at) == (
+        State.REPORTED,
+        None,
+        None,
+        None,
+    )
 
 
 def test_a_returned_case_is_due_in_four_working_hours_and_the_dispatcher_is_reminded() -> None:

@@ -43,7 +43,7 @@ def owner_of(loop: Loop) -> str:
     if deadline.waits_for is None:
         assert order is not None
         assert is_open_to(order, order.lead), "the order is in no department's list"
-        assert (order.lead, order.category) == (case.lead, case.category)
+        assert (order.lead, order.category) == (case.work.lead, case.classification.category)
         assert get_due_time(order, order.lead) == deadline.due_at
         return By.DEPARTMENT
     if order is not None:

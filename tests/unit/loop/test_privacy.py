@@ -70,7 +70,12 @@ def read(who, case):
         return None
     shown = hide_unreadable(case, disclosure)
     return " ".join(
-        (shown.text, *shown.later_words, shown.address, *("photo" for _ in shown.report_files))
+        (
+            shown.report.text,
+            *shown.report.later_words,
+            shown.place.address,
+            *("photo" for _ in shown.report_files),
+        )
     ).strip()
 
 
@@ -81,7 +86,7 @@ def story(who, loop):
 
 
 def officer(case):
-    return somebody("officer", "department", department=case.lead)
+    return somebody("officer", "department", department=case.work.lead)
 
 
 def other_case(loop):
@@ -95,7 +100,7 @@ def test_no_accusation_without_a_category_and_none_that_names_a_post_reaches_loc
     cases = [reported(text, **HOME).case for text in (*named, *described)]
     cases += [reported(text, CATEGORY, **HOME).case for text in named]
     assert {read(who, case) for who in LOCAL for case in cases} <= {"", None}
-    assert {case.lead for case in cases} == {None}
+    assert {case.work.lead for case in cases} == {None}
 
 
 @pytest.mark.parametrize(
@@ -247,14 +252,14 @@ def test_a_dispatcher_can_release_a_danger_of_unknown_kind_until_a_new_one_is_to
 
 def test_the_rescue_of_a_complaint_is_as_hidden_but_no_exclusion_bars_its_rescuer():
     loop = reported("网格员带人上门报复，正在打我爸，救命", complaint=True, danger=True, **HOME)
-    police = other_case(loop).lead
+    police = other_case(loop).work.lead
     loop.services["intake"].tables[DepartmentStore][police] = Department(code=police)
     send(loop, NameAccused, INSPECTOR, accused_role=Role.DISPATCHER, accused_department=police)
     rescue = other_case(loop)
     assert {read(who, rescue) for who in (*LOCAL, DISPATCHER)} == {None}
     assert FLAT in read(officer(rescue), rescue)
     assert_rescued(loop)
-    order = running(loop)[rescue.category]
+    order = running(loop)[rescue.classification.category]
     assert (order.restriction.is_hidden, find_own_party(officer(rescue), order)) == (True, police)
 
 

@@ -61,7 +61,7 @@ def estate(**fields):
 
 def lead_of(loop):
     (order,) = (each for each in loop.orders() if each.is_running or each.waits)
-    assert loop.case.lead == order.lead
+    assert loop.case.work.lead == order.lead
     return order.lead
 
 
@@ -86,7 +86,7 @@ def test_the_narrowest_remit_wins_and_then_the_company(places):
     loop = estate()
     street = LocalLead(code="JDB", name="街道办", remit=replace(REMIT, kind=RemitKind.STREET, places=places))
     category = replace(loop.services["intake"].tables[CategoryStore][CATEGORY], local_leads=(street, LOCAL))
-    assert [choose_lead(replace(loop.case, grid=each), category) for each in (GRID, ELSEWHERE)] == [
+    assert [choose_lead(loop.case.with_changes(grid=each), category) for each in (GRID, ELSEWHERE)] == [
         COMPANY,
         "JDB",
     ]
@@ -131,7 +131,8 @@ def test_a_complaint_after_its_answer_is_hidden_and_the_rework_goes_to_the_burea
     loop.walk(f"{COMPANY} signs", f"{COMPANY} completes")
     send(loop, AddText, REPORTER, text=BLAME)
     assert (
-        hide_unreadable(loop.case, find_department_disclosure(OFFICERS[COMPANY], loop.case)).additions == ()
+        hide_unreadable(loop.case, find_department_disclosure(OFFICERS[COMPANY], loop.case)).report.additions
+        == ()
     )
     loop.walk("fail the check")
     assert lead_of(loop) == BUREAU
@@ -170,7 +171,7 @@ def test_it_loses_a_case_that_turns_out_to_be_a_danger():
         loop.define(each.code, each.department, Urgency(each.urgency), each.limit, Kind(each.kind))
     loop.walk(f"{COMPANY} signs", "confirm the danger")
     orders = running(loop)
-    assert orders[CATEGORY].lead == loop.case.lead == BUREAU
+    assert orders[CATEGORY].lead == loop.case.work.lead == BUREAU
     assert RESCUES.intersection(orders)
 
 
@@ -196,4 +197,4 @@ def test_the_street_office_of_the_place_leads_what_a_remit_could_give_it(of_case
     loop = estate()
     category = loop.services["intake"].tables[CategoryStore][CATEGORY]
     category = replace(category, **{"street_leads": True, "local_leads": (STREET,)} | of_category)
-    assert choose_lead(replace(loop.case, **of_case), category) == lead
+    assert choose_lead(loop.case.with_changes(**of_case), category) == lead

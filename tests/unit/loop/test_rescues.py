@@ -130,7 +130,7 @@ def test_the_rescuer_gets_later_words_and_a_corrected_place():
     loop.walk("confirm the danger")
     send(loop, AddText, REPORTER, text="钥匙在门垫下面")
     send(loop, CorrectPlace, DISPATCHER, address="5号楼201", reason="电话核实")
-    assert [(each.later_words, each.address) for each in loop.cases()] == [
+    assert [(each.report.later_words, each.place.address) for each in loop.cases()] == [
         (("钥匙在门垫下面",), "5号楼201")
     ] * 2
 

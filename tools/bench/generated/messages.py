@@ -31,10 +31,17 @@ _HEARD = {
 def iter_messages(life: CaseRecords) -> Iterator[NewMessage]:
     """Yield the messages to a case's reporter, oldest first."""
     case = life.case
-    for entry in life.entries if case.reporter_id is not None else ():
+    for entry in life.entries if case.report.reporter_id is not None else ():
         if template := _HEARD.get(entry.step):
-            assert case.reporter_id is not None
-            note = Note(case.reporter_id, template, case.case_id, case.number, case.category, entry.at)
+            assert case.report.reporter_id is not None
+            note = Note(
+                case.report.reporter_id,
+                template,
+                case.case_id,
+                case.number,
+                case.classification.category,
+                entry.at,
+            )
             yield NewMessage(_derive_event_id(case.case_id, entry.position), note)
 
 
@@ -43,15 +50,15 @@ def build_agenda_item(life: CaseRecords) -> Item | None:
     case = life.case
     if case.state is not State.AWAITING_CONFERENCE:
         return None
-    assert case.category is not None, "an escalated case has a category"
+    assert case.classification.category is not None, "an escalated case has a category"
     return Item(
-        id=derive_item_id(case.case_id, case.conferences),
+        id=derive_item_id(case.case_id, case.work.conferences),
         case_id=case.case_id,
         number=case.number,
-        category=case.category,
-        community=case.community,
-        cycle=case.cycle,
-        conference=case.conferences,
+        category=case.classification.category,
+        community=case.place.community,
+        cycle=case.work.cycle,
+        conference=case.work.conferences,
         escalated_at=case.state_since,
         state=ItemState.WAITING,
         is_complaint=case.is_complaint,

@@ -49,11 +49,11 @@ class OrderRecords(NamedTuple):
 def build_order_records(case: Case, limit: str, random: Random) -> OrderRecords | None:
     """Return the work order of a case, or None if it was never dispatched."""
     state = _STATES.get(case.state)
-    if state is None or case.lead is None or case.category is None:
+    if state is None or case.work.lead is None or case.classification.category is None:
         return None
-    assert case.kind is not None, "a case with a category has its kind"
-    assert case.urgency is not None, "a case with a category has its urgency"
-    offered_at, done = case.reported_at, state is State.COMPLETED
+    assert case.classification.kind is not None, "a case with a category has its kind"
+    assert case.classification.urgency is not None, "a case with a category has its urgency"
+    offered_at, done = case.report.reported_at, state is State.COMPLETED
     term = Term(
         due_at=offered_at + _GRANTED, provisional=False, yellow_at=offered_at + _GRANTED * 0.75, card=Card.RED
     )
@@ -68,14 +68,14 @@ def build_order_records(case: Case, limit: str, random: Random) -> OrderRecords 
         cycle=1,
         redirect=0,
         state=State.RETURNED if returned else state,
-        lead=case.lead,
-        parties=(Party(department=case.lead, part=Part.LEAD, term=term, state=part),),
-        category=case.category,
-        kind=case.kind,
-        urgency=case.urgency,
+        lead=case.work.lead,
+        parties=(Party(department=case.work.lead, part=Part.LEAD, term=term, state=part),),
+        category=case.classification.category,
+        kind=case.classification.kind,
+        urgency=case.classification.urgency,
         limit=limit,
-        community=case.community,
-        grid=case.grid,
+        community=case.place.community,
+        grid=case.place.grid,
         designated=False,
         sandbox=False,
         offered_at=offered_at,
@@ -101,7 +101,7 @@ def build_order_records(case: Case, limit: str, random: Random) -> OrderRecords 
 def _build_case_record(order: WorkOrder, case: Case) -> CaseRecord:
     return CaseRecord(
         case_id=order.case_id,
-        reporter_id=case.reporter_id,
+        reporter_id=case.report.reporter_id,
         number=order.number,
         category=order.category,
         community=order.community,

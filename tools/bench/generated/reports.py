@@ -18,7 +18,7 @@ from contracts.intake.events import Closure
 from contracts.intake.views.cases import Channel
 from contracts.registry.events import Tier
 from contracts.vocabulary import MediaKind, Point
-from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.case import Case, CaseId, build_case
 from services.intake.case.model.states import By, State
 from services.intake.case.model.values import Document, Stage
 from services.registry.demo import derive_account_id
@@ -70,7 +70,7 @@ class Reports:
         by, reporter = self._draw_reporter(grid)
         day = f"{to_local_day(at):%Y%m%d}"
         self._days[day] += 1
-        return Case(
+        return build_case(
             case_id=CaseId(self._draw_id()),
             number=f"{self._district}-{day}-{self._days[day]:06d}",
             community=self._grids[grid],

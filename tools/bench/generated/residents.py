@@ -5,8 +5,6 @@ from random import Random
 from typing import Any, NamedTuple
 from uuid import NAMESPACE_OID, UUID, uuid5
 
-from msgspec.structs import replace
-
 from chassis.local_time import to_local_day
 from contracts.categories import Flag
 from contracts.intake.views.applications import Application, CatalogueItem
@@ -82,23 +80,26 @@ class Residents:
 
     def name_in(self, case: Case, random: Random) -> Case:
         """Return a case with an applicant or a reporter who lives in its grid, or at a building there."""
-        numbers = self._by_grid[case.grid]
-        if not numbers or case.category is None:
+        numbers = self._by_grid[case.place.grid]
+        if not numbers or case.classification.category is None:
             return case
         number = random.choice(numbers[:_IN_A_FLAT] if random.random() < _OF_BUSIEST_FLAT else numbers)
-        home, traits = self.homes[number], self._categories[case.category].traits
+        home, traits = self.homes[number], self._categories[case.classification.category].traits
         building = Building(code=home.building.code, name=Name(zh=home.building.name, en=home.building.name))
         at_building: dict[str, Any] = {"building": building, "address": home.building.name}
         at_home = at_building | {"household": home.household.code, "address": home.household.name}
         if traits.has(Flag.CATALOGUE) and case.state is not State.REPORTED:
-            return self._to_application(replace(case, **at_home), derive_person_id(number))
-        if case.reported_by is By.RESIDENT and case.reporter_id is not None:
+            return self._to_application(case.with_changes(**at_home), derive_person_id(number))
+        if case.report.reported_by is By.RESIDENT and case.report.reporter_id is not None:
             place = at_home if traits.has(Flag.OUTAGE) else at_building
-            return replace(case, reporter_id=derive_person_id(number), **place)
-        return replace(case, **at_building) if random.random() < _AT_A_BUILDING else case
+            return case.with_changes(reporter_id=derive_person_id(number), **place)
+        return case.with_changes(**at_building) if random.random() < _AT_A_BUILDING else case
 
     def _to_application(self, case: Case, applicant: UUID) -> Case:
-        category, day = self._categories[case.category or ""], to_local_day(case.reported_at)
+        category, day = (
+            self._categories[case.classification.category or ""],
+            to_local_day(case.report.reported_at),
+        )
         item = CatalogueItem(
             code=category.code,
             name=category.name_zh,
@@ -111,8 +112,8 @@ class Residents:
             persons=(CasePerson(person_id=applicant, part=PersonPart.APPLICANT),),
             application=Application(item=item, taken_on=day, accepted_on=day),
         )
-        return replace(
-            case, channel=Channel.COUNTER, reported_by=By.CLERK, reporter_id=applicant, proceeding=proceeding
+        return case.with_changes(
+            channel=Channel.COUNTER, reported_by=By.CLERK, reporter_id=applicant, proceeding=proceeding
         )
 
 

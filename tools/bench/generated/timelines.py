@@ -78,42 +78,42 @@ def build_case_records(case: Case, calendar: Calendar, random: Random, *, now: d
     if case.state is State.REPORTED:
         shown = tuple(each for each in case.documents if each.stage is Stage.REPORT)
         changes |= {**_UNSORTED, "documents": shown}
-    if case.state is State.CHECKED and now - case.reported_at < _RESTS and random.random() < 1 / 3:
+    if case.state is State.CHECKED and now - case.report.reported_at < _RESTS and random.random() < 1 / 3:
         changes |= {"state": State.CLOSED, "closed_at": changes["updated_at"], "closure": Closure.SATISFIED}
         changes |= {"score": 5, "resolved": True}
     elif case.state is State.CHECKED and random.random() < 1 / 10:
         changes |= {"state": State.AWAITING_CONFERENCE, "escalation": 2, "conferences": 1}
-    case = msgspec.structs.replace(case, **changes)
+    case = case.with_changes(**changes)
     entries = _build_timeline(case)
-    case = msgspec.structs.replace(case, version=len(entries))
-    if case.archived_at is None:
+    case = case.with_changes(version=len(entries))
+    if case.ending.archived_at is None:
         return CaseRecords(case, entries, _build_time_limit(case, calendar, now), None)
     seal = compute_seal(
         case_id=case.case_id,
         number=case.number,
-        text=case.text,
+        text=case.report.text,
         evidence=case.documents,
         entries=(each.shown() for each in entries),
         salt=random.randbytes(SALT_BYTES),
-        now=case.archived_at,
+        now=case.ending.archived_at,
     )
-    return CaseRecords(msgspec.structs.replace(case, seal=seal.seal), entries, None, seal)
+    return CaseRecords(case.with_changes(seal=seal.seal), entries, None, seal)
 
 
 def _build_timeline(case: Case) -> tuple[Entry, ...]:
     steps = [*_STEPS[: _TAKEN[case.state]], *([_ASIDE[case.state]] if case.state in _ASIDE else [])]
-    pause = (case.updated_at - case.reported_at) / max(1, len(steps) - 1)
+    pause = (case.updated_at - case.report.reported_at) / max(1, len(steps) - 1)
     details = _build_details(case)
     return tuple(
         Entry(
             case_id=case.case_id,
             position=number + 1,
-            at=case.reported_at + number * pause,
+            at=case.report.reported_at + number * pause,
             kind=kind,
             step=step,
             state=state,
             cycle=1,
-            role=by or case.reported_by,
+            role=by or case.report.reported_by,
             actor=None,
             late=False,
             detail=details.get(step, {}),
@@ -123,21 +123,21 @@ def _build_timeline(case: Case) -> tuple[Entry, ...]:
 
 
 def _build_details(case: Case) -> dict[Step, dict[str, str]]:
-    lead, at = case.lead or "", case.updated_at.isoformat()
+    lead, at = case.work.lead or "", case.updated_at.isoformat()
     return {
-        Step.REPORT: {"channel": case.channel.value},
-        Step.CLASSIFY: {"category": case.category or "", "lead": lead, "co_handlers": ""},
+        Step.REPORT: {"channel": case.report.channel.value},
+        Step.CLASSIFY: {"category": case.classification.category or "", "lead": lead, "co_handlers": ""},
         Step.ORDER_OFFERED: {"department": lead, "due_at": at},
         Step.ORDER_SIGNED: {"department": lead},
         Step.RECORD_DISSATISFIED: {"reason": "三次处理后仍未解决。", "channel": "phone"},
         Step.ORDER_COMPLETED: {"department": lead, "answered_at": at},
-        Step.RECORD_SATISFIED: {"resolved": "true", "score": str(case.score)},
+        Step.RECORD_SATISFIED: {"resolved": "true", "score": str(case.ending.score)},
     }
 
 
 def _build_time_limit(case: Case, calendar: Calendar, now: datetime) -> Wait | None:
     """Return the time limit of a case's state, with all reminders marked as sent."""
-    wait = None if case.aside_at or case.closed_at else start_wait(case, calendar)
+    wait = None if case.ending.aside_at or case.ending.closed_at else start_wait(case, calendar)
     if wait is None or now < wait.yellow_at:
         return wait
     return msgspec.structs.replace(wait, card=Card.RED if wait.due_at < now else Card.YELLOW)

@@ -15,7 +15,10 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("cases", type=int, nargs="?", default=100_000)
     cases = Reports(parser.parse_args().cases, reference_data.read(), until=datetime.now(UTC))
-    reports = [Report(each.case_id, each.text, each.category, each.grid) for each in cases]
+    reports = [
+        Report(each.case_id, each.report.text, each.classification.category, each.place.grid)
+        for each in cases
+    ]
     started_s = time.process_time()
     problems = regroup(reports)
     took_s = time.process_time() - started_s

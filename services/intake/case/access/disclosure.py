@@ -84,7 +84,9 @@ def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
             exactly, held_words=_may_read_held_text(principal, case), papers=_may_see_papers(principal, case)
         )
     is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
-    at_centre = case.restriction.keeps_result_at_centre(case.urgency) and not principal.has(Role.HOTLINE)
+    at_centre = case.restriction.keeps_result_at_centre(case.classification.urgency) and not principal.has(
+        Role.HOTLINE
+    )
     return find_department_disclosure(principal, case) or Disclosure(
         exactly and is_shared, Access.REDACTED, not at_centre
     )
@@ -92,8 +94,8 @@ def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
 
 def find_department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case a department may see; None unless it handles the case."""
-    department = principal.department_at(case.community)
-    if department is None or not case.handled_by(department):
+    department = principal.department_at(case.place.community)
+    if department is None or not case.work.handled_by(department):
         return None
     # A community that already has a complaint has to finish it.
     restriction, held, is_local = case.restriction, case.privacy.held, department == COMMUNITY_WORK
@@ -135,33 +137,32 @@ def add_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -
         for file in hide_unreadable(report, disclosure).report_files
         if file.media_id not in own
     }
-    return msgspec.structs.replace(main, documents=(*main.documents, *more.values()))
+    return main.with_changes(documents=(*main.documents, *more.values()))
 
 
 def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
     """Return a copy of a case without the fields that the caller may not read."""
     if not disclosure.exactly:
-        case = msgspec.structs.replace(case, address="", point=None, building=None, household=None)
+        case = case.with_changes(address="", point=None, building=None, household=None)
     if not disclosure.held_words:
         case = _hide_held_text(case)
     if case.has_papers and not disclosure.papers:
         kept = tuple(each for each in case.documents if each.stage is not Stage.REPORT)
-        case = msgspec.structs.replace(case, documents=kept)
+        case = case.with_changes(documents=kept)
     match disclosure.access:
         case Access.ORIGINAL:
             return case
         case Access.MASKED:
             # A utility would know an anonymous reporter by her account.
-            is_named = not case.anonymous
-            return msgspec.structs.replace(
-                case,
-                text=mask_numbers(case.text, keep_accounts=is_named),
-                address=mask_numbers(case.address, keep_accounts=is_named),
-                question=case.question and mask_numbers(case.question, keep_accounts=is_named),
-                answer=case.answer and mask_numbers(case.answer, keep_accounts=is_named),
+            is_named = not case.report.anonymous
+            return case.with_changes(
+                text=mask_numbers(case.report.text, keep_accounts=is_named),
+                address=mask_numbers(case.place.address, keep_accounts=is_named),
+                question=case.report.question and mask_numbers(case.report.question, keep_accounts=is_named),
+                answer=case.report.answer and mask_numbers(case.report.answer, keep_accounts=is_named),
                 additions=tuple(
                     msgspec.structs.replace(each, text=mask_numbers(each.text, keep_accounts=is_named))
-                    for each in case.additions
+                    for each in case.report.additions
                 ),
                 documents=tuple(
                     msgspec.structs.replace(
@@ -172,10 +173,10 @@ def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
             )
         case Access.REDACTED:
             return _apply_redaction(
-                case if disclosure.results else msgspec.structs.replace(case, documents=case.report_files)
+                case if disclosure.results else case.with_changes(documents=case.report_files)
             )
         case Access.PROGRESS:
-            return msgspec.structs.replace(_hide_text(case), documents=(), score=None, resolved=None)
+            return _hide_text(case).with_changes(documents=(), score=None, resolved=None)
 
 
 def _apply_redaction(case: Case) -> Case:
@@ -185,10 +186,9 @@ def _apply_redaction(case: Case) -> Case:
     """
     redaction = case.redaction
     files = () if redaction is None else redaction.files
-    return msgspec.structs.replace(
-        _hide_text(case),
+    return _hide_text(case).with_changes(
         text=_build_placeholder(case) if redaction is None else redaction.text,
-        address=mask_numbers(case.address),
+        address=mask_numbers(case.place.address),
         documents=tuple(
             each
             for each in case.documents
@@ -209,23 +209,20 @@ def _hide_held_text(case: Case) -> Case:
     """Return a copy of a case with a placeholder for each held text, and without the held files."""
     if (held := case.privacy.held) is None:
         return case
-    return msgspec.structs.replace(
-        case,
-        answer=case.answer and (HELD_BACK if held.answer else case.answer),
+    return case.with_changes(
+        answer=case.report.answer and (HELD_BACK if held.answer else case.report.answer),
         additions=tuple(
             msgspec.structs.replace(each, text=HELD_BACK)
             if each.at >= held.since and each.role != By.DISPATCHER
             else each
-            for each in case.additions
+            for each in case.report.additions
         ),
         documents=tuple(each for each in case.documents if each.media_id not in held.files),
     )
 
 
 def _hide_text(case: Case) -> Case:
-    return msgspec.structs.replace(
-        case, text="", question=None, answer=None, additions=(), redaction=None, split_with=()
-    )
+    return case.with_changes(text="", question=None, answer=None, additions=(), redaction=None, split_with=())
 
 
 def _is_reader(principal: Principal, case: Case) -> bool:
@@ -241,13 +238,13 @@ def _may_see_papers(principal: Principal, case: Case) -> bool:
     """
     if not case.has_papers or case.confidential or case.is_reported_by(principal.account):
         return True
-    is_window = principal.has(Role.CLERK) and case.community in principal.communities
+    is_window = principal.has(Role.CLERK) and case.place.community in principal.communities
     return is_window or find_department_disclosure(principal, case) is not None
 
 
 def _is_own_session(principal: Principal, case: Case) -> bool:
     """Return whether the session surely belongs to the reporter, and not to staff who gave out a code."""
-    return principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.reported_at)
+    return principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.report.reported_at)
 
 
 def _may_read_held_text(principal: Principal, case: Case) -> bool:
@@ -256,7 +253,7 @@ def _may_read_held_text(principal: Principal, case: Case) -> bool:
         return True
     if case.is_reported_by(principal.account):
         return principal.may_alter(case.case_id) and principal.may_read_secrets_of(held.since)
-    is_own_call = principal.has(Role.HOTLINE) and case.reported_by is By.HOTLINE
+    is_own_call = principal.has(Role.HOTLINE) and case.report.reported_by is By.HOTLINE
     return is_own_call or (held.taken_by is not None and held.taken_by == principal.account)
 
 
@@ -264,7 +261,7 @@ def _is_called_out(principal: Principal, case: Case) -> bool:
     """Return whether the caller is the grid worker who was alerted to the case's danger."""
     is_in_force = case.holds_danger and case.danger.status is not DangerStatus.SUSPECTED
     is_live = is_in_force and case.state in UNRESOLVED and not case.restriction.is_hidden
-    return is_live and principal.has(Role.GRID_WORKER) and case.grid in principal.grids
+    return is_live and principal.has(Role.GRID_WORKER) and case.place.grid in principal.grids
 
 
 def _is_location_shared(case: Case) -> bool:
@@ -274,5 +271,7 @@ def _is_location_shared(case: Case) -> bool:
     decision.
     """
     is_doubtful = case.danger.status in {DangerStatus.SUSPECTED, DangerStatus.DISMISSED}
-    is_emergency = (case.danger.is_active or case.urgency is Urgency.URGENT) and not is_doubtful
+    is_emergency = (
+        case.danger.is_active or case.classification.urgency is Urgency.URGENT
+    ) and not is_doubtful
     return is_emergency or (case.redaction is not None and case.redaction.place)

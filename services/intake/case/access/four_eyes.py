@@ -19,9 +19,9 @@ def list_verifiers(case: Case) -> tuple[By, ...]:
     An unread report is treated as read, because the centre will have read it before the check.
     """
     if case.privacy.unread:
-        case = replace(case, privacy=replace(case.privacy, unread=False))
+        case = case.with_changes(privacy=replace(case.privacy, unread=False))
     restriction = case.restriction
-    at_centre = restriction.keeps_result_at_centre(case.urgency)
+    at_centre = restriction.keeps_result_at_centre(case.classification.urgency)
     usual = _choose_usual_role(restriction.rules.verifier, at_centre=at_centre)
     return _add_stand_ins(usual, restriction, case.interests.worker_roles)
 

@@ -37,7 +37,7 @@ def add_text(command: AddText, uow: UnitOfWork) -> CaseReceipt:
         found = None
     step = corrections.add_text(case, command, uow.principal, recognised=found, now=uow.now)
     _notify_rescuer(case, command, found, uow)
-    return _save_text(step, found, step.case.additions[-1].text, command.evidence, uow)
+    return _save_text(step, found, step.case.report.additions[-1].text, command.evidence, uow)
 
 
 def write_down(command: ClassifyCase, uow: UnitOfWork) -> ClassifyCase:

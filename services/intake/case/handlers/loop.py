@@ -185,7 +185,7 @@ def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
     merged = uow.store(MergedStore)
     merged.put(command.master_id, (*(merged.get(command.master_id) or ()), command.case_id))
     return remits.reassign_if_blamed(
-        save(outcome.decided, uow), "\n".join((case.text, *case.later_words)), uow
+        save(outcome.decided, uow), "\n".join((case.report.text, *case.report.later_words)), uow
     )
 
 

@@ -37,7 +37,7 @@ def find_category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None
 
 def check_named(case: Case, lead: str | None, co_handlers: Iterable[str], uow: UnitOfWork) -> None:
     """Check the departments that a dispatcher has named for a case in its new category. Raises: Invalid."""
-    local, category = _find_local_body(lead, uow), find_category(uow, case.category)
+    local, category = _find_local_body(lead, uow), find_category(uow, case.classification.category)
     is_unfit = (
         local
         and category
@@ -59,7 +59,7 @@ def reassign_if_blamed(receipt: CaseReceipt, text: str, uow: UnitOfWork) -> Case
     case = load_for_command(uow, receipt.case_id)
     while case.master_id is not None and case.current_incident is None:
         case = load_for_command(uow, case.master_id)
-    local = None if case.current_incident else _find_local_body(case.lead, uow)
+    local = None if case.current_incident else _find_local_body(case.work.lead, uow)
     if local is None or not is_blamed(local, [text]):
         return receipt
     if not _reassign(case, uow, to=local.remit.supervisor):
@@ -73,7 +73,7 @@ def reassign_if_moved(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
     Returns the receipt of the last step.
     """
     case = load_for_command(uow, receipt.case_id)
-    if (local := _find_local_body(case.lead, uow)) is None or covers(local, case):
+    if (local := _find_local_body(case.work.lead, uow)) is None or covers(local, case):
         return receipt
     _reassign(case, uow)
     return _get_latest_receipt(receipt, uow)
@@ -90,7 +90,7 @@ def _reassign(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
     lead = to or choose_lead(case, category)
     outcome = correct_by_rule(case, category, lead=lead, now=uow.now)
     # The body must not read on until dispatch has replaced the order.
-    save(outcome._replace(case=replace(outcome.case, lead=lead)), uow)
+    save(outcome._replace(case=outcome.case.with_changes(lead=lead)), uow)
     return True
 
 
@@ -106,7 +106,7 @@ def _find_local_body(code: str | None, uow: UnitOfWork) -> LocalLead | None:
 
 def _list_merged_texts(case: Case, uow: UnitOfWork) -> list[str]:
     merged = (load_for_command(uow, each) for each in uow.store(MergedStore).get(case.case_id) or ())
-    return [text for each in merged for text in (each.text, *each.later_words)]
+    return [text for each in merged for text in (each.report.text, *each.report.later_words)]
 
 
 def _get_latest_receipt(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:

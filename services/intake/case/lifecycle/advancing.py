@@ -123,8 +123,7 @@ def advance(
     """
     actor = actor.after(case)
     left = case.state is not row.target
-    updated = msgspec.structs.replace(
-        case,
+    updated = case.with_changes(
         **changes,
         state=row.target,
         state_since=actor.now if left else case.state_since,
@@ -147,7 +146,7 @@ def record_late_fact(
 ) -> Outcome:
     """Add a timeline entry for a fact that arrived too late to affect the case."""
     actor = actor.after(case)
-    updated = msgspec.structs.replace(case, updated_at=actor.now, version=case.version + 1)
+    updated = case.with_changes(updated_at=actor.now, version=case.version + 1)
     return Outcome(
         updated, (), (_build_entry(updated, actor, kind=kind, step=step, detail=detail, late=True),)
     )
@@ -165,13 +164,13 @@ def chain_step(first: Outcome, then: Callable[[Case], Outcome]) -> Outcome:
 
 def describe_limit_end(case: Case, now: datetime) -> dict[str, str]:
     """Return a timeline detail with the time at which a department's limit ends, if one is running."""
-    return {} if case.due_at is None else {"ended_at": now.isoformat()}
+    return {} if case.work.due_at is None else {"ended_at": now.isoformat()}
 
 
 def start_next_cycle(case: Case) -> dict[str, object]:
     """Return the field changes that start the case's next cycle."""
     return {
-        "cycle": case.cycle + 1,
+        "cycle": case.work.cycle + 1,
         "order_id": None,
         "handler_id": None,
         "attempts": (),
@@ -195,7 +194,7 @@ def _build_entry(
         kind=kind,
         step=step,
         state=case.state,
-        cycle=case.cycle,
+        cycle=case.work.cycle,
         role=case.acting(actor.by),
         actor=actor.account,
         late=late,
@@ -214,8 +213,8 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
         event_fields = {**event_fields, "next_roles": tuple(map(Role, list_next_roles(case)))}
     if hasattr(emits, "finding") and case.conclusion is not None and not case.confidential:
         event_fields = {**event_fields, "finding": case.conclusion.finding}
-    if case.city_due_at and issubclass(emits, CaseClassified | CaseReworked | CaseReopened):
-        event_fields = {**event_fields, "city_due_at": case.city_due_at}
+    if case.work.city_due_at and issubclass(emits, CaseClassified | CaseReworked | CaseReopened):
+        event_fields = {**event_fields, "city_due_at": case.work.city_due_at}
     # A repair that goes out while its danger is only suspected is ordinary work for its department.
     is_routine = case.danger.status is DangerStatus.SUSPECTED and issubclass(
         emits, CaseClassified | CaseCategoryCorrected
@@ -223,19 +222,19 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
     return make(
         case_id=case.case_id,
         number=case.number,
-        community=case.community,
-        grid=case.grid,
-        category=case.category,
-        kind=case.kind,
-        urgency=case.urgency,
-        cycle=case.cycle,
-        reporter_id=case.reporter_id,
-        submitter_id=case.submitter_id or UNSET,
+        community=case.place.community,
+        grid=case.place.grid,
+        category=case.classification.category,
+        kind=case.classification.kind,
+        urgency=case.classification.urgency,
+        cycle=case.work.cycle,
+        reporter_id=case.report.reporter_id,
+        submitter_id=case.report.submitter_id or UNSET,
         at=at,
         danger=case.danger.is_active and not is_routine,
         possible=(case.danger.is_active and not (is_routine or case.certain)) or UNSET,
         restriction=case.restriction,
         meaning=UNSET if case.traits.meaning == 1 else case.traits.meaning,
-        building=UNSET if case.confidential else case.building or UNSET,
+        building=UNSET if case.confidential else case.place.building or UNSET,
         **event_fields,
     )

@@ -72,7 +72,7 @@ class NewReport(NamedTuple):
     confirmed: bool = False
 
 
-class Classification(NamedTuple):
+class NewCategory(NamedTuple):
     """A category, which is None unless it is in force, and the departments that were named with it."""
 
     category: Category | None = None

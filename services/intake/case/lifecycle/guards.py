@@ -15,11 +15,11 @@ from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
 from services.distance import measure_distance_m
 from services.intake.case.lifecycle.guard_input import (
     CallAttempt,
-    Classification,
     Deadline,
     GuardInput,
     Implied,
     MainCase,
+    NewCategory,
     NewPlace,
     NewReport,
     Rating,
@@ -71,22 +71,22 @@ REACH_M = 200.0
 
 def has_known_reporter(facts: GuardInput) -> bool:
     """The reporter is known."""
-    return not facts.case.anonymous
+    return not facts.case.report.anonymous
 
 
 def is_anonymous(facts: GuardInput) -> bool:
     """The report is anonymous."""
-    return facts.case.anonymous
+    return facts.case.report.anonymous
 
 
 def is_below_conference(facts: GuardInput) -> bool:
     """The case has been reopened at most once, so it does not go to the joint conference yet."""
-    return facts.case.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE
+    return facts.case.work.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
 def is_due_for_conference(facts: GuardInput) -> bool:
     """The case has been reopened twice, so it goes to the joint conference next."""
-    return facts.case.escalation >= DISSATISFACTIONS_BEFORE_CONFERENCE
+    return facts.case.work.escalation >= DISSATISFACTIONS_BEFORE_CONFERENCE
 
 
 def has_limit_passed(facts: GuardInput) -> bool:
@@ -99,7 +99,7 @@ def lapses(facts: GuardInput) -> bool:
     """The limit has passed, the reporter could read the question, and the case has no followers or danger."""
     case = facts.case
     # An applicant was given the list of missing papers in writing.
-    may_be_unaware = (case.is_relayed or is_reporter_absent(case)) and not case.awaits_papers
+    may_be_unaware = (case.report.is_relayed or is_reporter_absent(case)) and not case.awaits_papers
     return has_limit_passed(facts) and not (
         facts.related.has_followers or case.danger.is_active or may_be_unaware
     )
@@ -163,7 +163,7 @@ def require_no_followers(facts: GuardInput) -> None:
 
 def respect_withdrawal(facts: GuardInput) -> None:
     """A dispatcher does not undo the reporter's withdrawal. Raises: Forbidden."""
-    if facts.case.cancelled_for is CancelCause.WITHDRAWN and facts.by is By.DISPATCHER:
+    if facts.case.ending.cancelled_for is CancelCause.WITHDRAWN and facts.by is By.DISPATCHER:
         raise Forbidden("only the reporter can undo a withdrawal")
 
 
@@ -181,13 +181,13 @@ def require_reason_of_person(facts: GuardInput) -> None:
 
 def require_changed_classification(facts: GuardInput) -> None:
     """The category or a department changes. Raises: NothingChanged."""
-    if facts.get_request(Classification).changes_nothing:
+    if facts.get_request(NewCategory).changes_nothing:
         raise NothingChanged
 
 
 def check_addition_limit(facts: GuardInput) -> None:
     """A case has at most 100 additions. Raises: Invalid."""
-    if len(facts.case.additions) >= MAX_ADDITIONS:
+    if len(facts.case.report.additions) >= MAX_ADDITIONS:
         raise Invalid(field="text", reason="too_many")
 
 
@@ -204,7 +204,7 @@ def is_in_danger(facts: GuardInput) -> bool:
 
 def is_question_open(facts: GuardInput) -> bool:
     """The reporter has not answered the last question."""
-    return facts.case.question_open
+    return facts.case.report.question_open
 
 
 def awaits_no_papers(facts: GuardInput) -> bool:
@@ -231,14 +231,17 @@ def is_danger_unanswered(facts: GuardInput) -> bool:
 
 def is_reopening_period_over(facts: GuardInput) -> bool:
     """The case was closed fifteen days ago or more."""
-    return facts.case.closed_at is not None and facts.actor.now - facts.case.closed_at >= REOPENING_PERIOD
+    return (
+        facts.case.ending.closed_at is not None
+        and facts.actor.now - facts.case.ending.closed_at >= REOPENING_PERIOD
+    )
 
 
 def is_ready_to_archive(facts: GuardInput) -> bool:
     """The reporter is satisfied or anonymous and it is no incident, or it was closed fifteen days ago."""
-    return (facts.case.closure in NOTHING_TO_ADD and not facts.case.is_incident) or is_reopening_period_over(
-        facts
-    )
+    return (
+        facts.case.ending.closure in NOTHING_TO_ADD and not facts.case.is_incident
+    ) or is_reopening_period_over(facts)
 
 
 def require_known_place(facts: GuardInput) -> None:
@@ -320,7 +323,7 @@ def require_confirmation(facts: GuardInput) -> None:
 
 def require_known_category(facts: GuardInput) -> None:
     """The category is in force. Raises: UnknownCategory."""
-    if facts.get_request(Classification).category is None:
+    if facts.get_request(NewCategory).category is None:
         raise UnknownCategory
 
 
@@ -338,7 +341,7 @@ def require_known_reporter(facts: GuardInput) -> None:
     case = facts.case
     # A refusal would tell a department who a secret reporter is, and its question holds nothing up.
     may_know = facts.by is not By.DEPARTMENT or not is_secret(case)
-    if case.anonymous or (may_know and is_reporter_absent(case)):
+    if case.report.anonymous or (may_know and is_reporter_absent(case)):
         raise ReporterUnknown
 
 
@@ -362,7 +365,7 @@ def require_open_main_case(facts: GuardInput) -> None:
 
 def require_known_departments(facts: GuardInput) -> None:
     """The lead and the co-handlers exist. Raises: UnknownDepartment."""
-    if unknown := facts.get_request(Classification).unknown_departments:
+    if unknown := facts.get_request(NewCategory).unknown_departments:
         raise UnknownDepartment(department=unknown[0])
 
 
@@ -374,7 +377,7 @@ def exclude_handlers(facts: GuardInput) -> None:
 
 def require_photo_if_visible(facts: GuardInput) -> None:
     """A check on site of an event or component has a photo of its condition. Raises: EvidenceMissing."""
-    if facts.case.kind in VISIBLE_KINDS:
+    if facts.case.classification.kind in VISIBLE_KINDS:
         require_photo_if_on_site(facts)
 
 
@@ -417,14 +420,14 @@ def require_enough_attempts(facts: GuardInput) -> None:
     """
     if is_reporter_absent(facts.case):
         return
-    times = {each.at for each in facts.case.attempts}
+    times = {each.at for each in facts.case.work.attempts}
     if len(times) < ATTEMPTS or len(set(map(to_local_day, times))) < ATTEMPT_DAYS:
         raise TooFewAttempts(attempts=ATTEMPTS, days=ATTEMPT_DAYS)
 
 
 def is_rated(facts: GuardInput) -> bool:
     """The case was closed with a rating."""
-    return facts.case.closure is Closure.SATISFIED
+    return facts.case.ending.closure is Closure.SATISFIED
 
 
 def require_resident(facts: GuardInput) -> None:
@@ -446,7 +449,7 @@ def check_score(score: int) -> None:
 
 def require_recent_closing(facts: GuardInput) -> None:
     """The case was closed fifteen days ago at most. Raises: TooLateToReopen."""
-    check_recent(facts.case.closed_at, facts.actor.now)
+    check_recent(facts.case.ending.closed_at, facts.actor.now)
 
 
 def check_recent(closed_at: datetime | None, now: datetime) -> None:
@@ -476,11 +479,11 @@ def is_from_afar(facts: GuardInput) -> bool:
     check is refused.
     """
     case, visit = facts.case, facts.get_request(SiteVisit)
-    if not _is_on_site(facts) or case.point is None:
+    if not _is_on_site(facts) or case.place.point is None:
         return False
-    if case.kind not in VISIBLE_KINDS and not visit.afar_reason:
+    if case.classification.kind not in VISIBLE_KINDS and not visit.afar_reason:
         return False
-    return visit.point is None or measure_distance_m(case.point, visit.point) > REACH_M
+    return visit.point is None or measure_distance_m(case.place.point, visit.point) > REACH_M
 
 
 def check_distance(facts: GuardInput) -> None:
@@ -501,7 +504,7 @@ def check_distance(facts: GuardInput) -> None:
 
 def require_public_matter(facts: GuardInput) -> None:
     """The case is an event or a component and is not confidential. Raises: NotFound."""
-    if facts.case.kind not in VISIBLE_KINDS or facts.case.restriction.is_private:
+    if facts.case.classification.kind not in VISIBLE_KINDS or facts.case.restriction.is_private:
         raise NotFound
 
 

@@ -43,7 +43,9 @@ def list_roles(case: Case, step: Step, account: UUID | None = None) -> frozenset
     if step not in REPORTERS_STEPS:
         return roles
     # The hotline and clerks act for a caller only if their role took the report and may read it.
-    return roles - (_TAKE_CALLS - {case.reported_by} if case.reported_by.value in readers else _TAKE_CALLS)
+    return roles - (
+        _TAKE_CALLS - {case.report.reported_by} if case.report.reported_by.value in readers else _TAKE_CALLS
+    )
 
 
 def find_role(case: Case, principal: Principal, step: Step, related: Related = UNRELATED) -> By:
@@ -66,7 +68,7 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
     if case.is_incident and step is Step.SUPPORT:
         raise JoinedByReport
     # A committee rates the work that its meeting has ordered.
-    is_own = case.is_reported_by(principal.account) and case.reported_by is not By.GOVERNANCE
+    is_own = case.is_reported_by(principal.account) and case.report.reported_by is not By.GOVERNANCE
     if step in four_eyes.APPROVALS and (
         (is_own and principal.has(*STAFF)) or principal.account in case.workers
     ):
@@ -135,13 +137,19 @@ def check_timer_step(case: Case, step: Step, now: datetime) -> Row:
 def is_lead(case: Case, principal: Principal) -> bool:
     """Return whether the caller acts for the case's lead department, and that has not returned the order."""
     return (
-        case.lead is not None and principal.department_at(case.community) == case.lead and not case.returned
+        case.work.lead is not None
+        and principal.department_at(case.place.community) == case.work.lead
+        and not case.work.returned
     )
 
 
 def is_window(case: Case, principal: Principal) -> bool:
     """Return whether the caller is a clerk of the case's community, and may read the case."""
-    return principal.has(By.CLERK) and principal.working_community == case.community and not case.confidential
+    return (
+        principal.has(By.CLERK)
+        and principal.working_community == case.place.community
+        and not case.confidential
+    )
 
 
 def find_verifier_role(case: Case, principal: Principal) -> By | None:
@@ -193,8 +201,8 @@ def _list_speaker_roles(case: Case, principal: Principal, _related: Related) -> 
     """
     if case.is_reported_by(principal.account):
         yield By.REPORTER
-    elif case.is_relayed:
-        yield authorize(principal, frozenset({case.reported_by}), case.access_scope)
+    elif case.report.is_relayed:
+        yield authorize(principal, frozenset({case.report.reported_by}), case.access_scope)
 
 
 def _list_urging_roles(case: Case, principal: Principal, related: Related) -> Iterator[By]:
@@ -209,9 +217,9 @@ def _list_urging_roles(case: Case, principal: Principal, related: Related) -> It
         yield By.DISPATCHER
     elif principal.has(By.INSPECTOR):
         yield By.INSPECTOR
-    elif principal.has(By.HOTLINE) and case.reported_by is By.HOTLINE:
+    elif principal.has(By.HOTLINE) and case.report.reported_by is By.HOTLINE:
         yield By.HOTLINE
-    elif principal.has(By.CLERK) and case.community in principal.communities and not case.confidential:
+    elif principal.has(By.CLERK) and case.place.community in principal.communities and not case.confidential:
         yield By.CLERK
     elif case.is_reported_by(principal.account):
         yield By.REPORTER

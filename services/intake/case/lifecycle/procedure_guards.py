@@ -57,7 +57,7 @@ def has_lost_its_applicant(facts: GuardInput) -> bool:
 def is_undecided_application(facts: GuardInput) -> bool:
     """The case is an application that has never been decided."""
     case = facts.case
-    return get_application(case) is not None and case.cycle == 1 and case.conclusion is None
+    return get_application(case) is not None and case.work.cycle == 1 and case.conclusion is None
 
 
 def is_unsigned_or_undecided(facts: GuardInput) -> bool:
@@ -68,7 +68,7 @@ def is_unsigned_or_undecided(facts: GuardInput) -> bool:
 def has_valid_certificate(facts: GuardInput) -> bool:
     """The window has issued a certificate, and has not voided it."""
     application = get_application(facts.case)
-    return application is not None and facts.case.closure is Closure.SELF and not application.voided
+    return application is not None and facts.case.ending.closure is Closure.SELF and not application.voided
 
 
 def is_open_dispute(facts: GuardInput) -> bool:
@@ -122,7 +122,7 @@ def is_petition(facts: GuardInput) -> bool:
 
 def is_unaccepted_petition(facts: GuardInput) -> bool:
     """The case is a petition that its lead has neither accepted nor returned."""
-    return is_petition(facts) and not facts.case.returned and not get_petition(facts.case).accepted_on
+    return is_petition(facts) and not facts.case.work.returned and not get_petition(facts.case).accepted_on
 
 
 def is_first_petition(facts: GuardInput) -> bool:
@@ -138,7 +138,7 @@ def is_reviewable_petition(facts: GuardInput) -> bool:
 
 def has_order_to_conclude(facts: GuardInput) -> bool:
     """The procedure ends with a conclusion, and the case has an order."""
-    return bool(facts.case.restriction.rules.findings) and facts.case.order_id is not None
+    return bool(facts.case.restriction.rules.findings) and facts.case.work.order_id is not None
 
 
 def lacks_conclusion(facts: GuardInput) -> bool:
@@ -159,7 +159,7 @@ def has_plain_result(facts: GuardInput) -> bool:
 def has_correctable_decision(facts: GuardInput) -> bool:
     """The case is a decided application, but not a certificate that the window issued on the spot."""
     case = facts.case
-    is_on_the_spot = case.closure is Closure.SELF
+    is_on_the_spot = case.ending.closure is Closure.SELF
     return case.procedure is Procedure.APPLICATION and has_conclusion(facts) and not is_on_the_spot
 
 
@@ -171,7 +171,7 @@ def check_reviewers(case: Case, departments: Iterable[str | None]) -> None:
 
 def require_other_reviewer(facts: GuardInput) -> None:
     """The result of a petition's review is not from a department that answered before. Raises: OwnAnswer."""
-    check_reviewers(facts.case, [facts.case.lead])
+    check_reviewers(facts.case, [facts.case.work.lead])
 
 
 def add_successors(case: Case, departments: Collection[Department]) -> Case:
@@ -188,7 +188,7 @@ def add_successors(case: Case, departments: Collection[Department]) -> Case:
     if recused == petition.answered_before:
         return case
     record = replace(get_record(case), petition=replace(petition, answered_before=recused))
-    return replace(case, proceeding=record)
+    return case.with_changes(proceeding=record)
 
 
 def _list_successors(codes: tuple[str, ...], departments: Collection[Department]) -> tuple[str, ...]:

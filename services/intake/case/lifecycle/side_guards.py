@@ -65,7 +65,7 @@ def has_accused(facts: GuardInput) -> bool:
 
 def has_time_claim(facts: GuardInput) -> bool:
     """The result arrived long after the time at which the department says it did the work."""
-    return facts.case.time_claim is not None
+    return facts.case.work.time_claim is not None
 
 
 def require_public_listing(facts: GuardInput) -> None:
@@ -103,7 +103,7 @@ def require_somebody_to_urge(facts: GuardInput) -> None:
 
 def check_urging_limit(facts: GuardInput) -> None:
     """The caller has not urged the case today. Raises: UrgedToday."""
-    if facts.actor.account in facts.case.list_urgers_on_day(facts.actor.now):
+    if facts.actor.account in facts.case.work.list_urgers_on_day(facts.actor.now):
         raise UrgedToday
 
 

@@ -75,7 +75,7 @@ LIMITS = _read_limits()
 
 def has_time_limit(case: Case) -> bool:
     """Return whether intake sets the case's due time; otherwise dispatch does, or the case has ended."""
-    return case.returned if case.state is State.CLASSIFIED else case.state in _WAITS_FOR
+    return case.work.returned if case.state is State.CLASSIFIED else case.state in _WAITS_FOR
 
 
 def get_limit(state: State, urgency: Urgency | None) -> Limit | None:
@@ -118,7 +118,10 @@ def start_wait(case: Case, calendar: Calendar, *, known_at: datetime | None = No
     if not has_time_limit(case):
         return None
     since = max(case.state_since, known_at or case.state_since)
-    limit = get_limit(case.state, Urgency.URGENT if case.danger.is_active and case.returned else case.urgency)
+    limit = get_limit(
+        case.state,
+        Urgency.URGENT if case.danger.is_active and case.work.returned else case.classification.urgency,
+    )
     ends = _compute_review_due(case, calendar) if limit is None else compute_due(since, limit, calendar)
     reminder = ends.at if limit is None else compute_yellow_at(since, ends.at, limit, calendar)
     if (
@@ -141,7 +144,7 @@ def start_wait(case: Case, calendar: Calendar, *, known_at: datetime | None = No
 
 def _compute_review_due(case: Case, calendar: Calendar) -> Due:
     """Return the end of a suspended case's review day; dispatch resumes the order when that day begins."""
-    return compute_end_of_day(case.review_on or to_local_day(case.state_since), calendar)
+    return compute_end_of_day(case.work.review_on or to_local_day(case.state_since), calendar)
 
 
 def compute_end_of_day(day: date, calendar: Calendar) -> Due:

@@ -2,8 +2,6 @@
 
 from uuid import UUID
 
-from msgspec.structs import replace
-
 from contracts.intake.views.absences import AbsenceCause, CaseAbsence
 from contracts.intake.views.proceedings import PersonPart
 from contracts.procedures import AUDIENCES, Procedure
@@ -31,27 +29,27 @@ def set_absence(case: Case, absence: Absence) -> Case:
     if find_cause(case, absence.person_id) is absence.cause:
         return case
     others = tuple(each for each in case.absent if each.person_id != absence.person_id)
-    return replace(case, absent=(*others, absence) if absence.cause else others)
+    return case.with_changes(absent=(*others, absence) if absence.cause else others)
 
 
 def is_reporter_absent(case: Case) -> bool:
     """Return whether the reporter has died or left, so that the case must not wait for them."""
-    return find_cause(case, case.reporter_id) is not None
+    return find_cause(case, case.report.reporter_id) is not None
 
 
 def has_reporter_died(case: Case) -> bool:
     """Return whether the reporter, who in an application is the applicant, is on record as dead."""
-    return find_cause(case, case.reporter_id) is AbsenceCause.DECEASED
+    return find_cause(case, case.report.reporter_id) is AbsenceCause.DECEASED
 
 
 def get_reporter_to_contact(case: Case) -> UUID:
     """Return the reporter's account. Whoever has only left can still be rung. Raises: ReporterUnknown."""
-    if case.reporter_id is None or find_cause(case, case.reporter_id) in {
+    if case.report.reporter_id is None or find_cause(case, case.report.reporter_id) in {
         AbsenceCause.DECEASED,
         AbsenceCause.DELETED,
     }:
         raise ReporterUnknown
-    return case.reporter_id
+    return case.report.reporter_id
 
 
 def is_secret(case: Case) -> bool:
@@ -70,8 +68,8 @@ def list_absences(case: Case) -> tuple[CaseAbsence, ...]:
         for each in named
         if (cause := find_cause(case, each.person_id))
     ]
-    cause = find_cause(case, case.reporter_id)
-    if cause and all(each.person_id != case.reporter_id for each in named):
+    cause = find_cause(case, case.report.reporter_id)
+    if cause and all(each.person_id != case.report.reporter_id for each in named):
         is_own_matter = not named and cause is not AbsenceCause.LEFT_POST
         found.append(CaseAbsence(part=main if main and is_own_matter else REPORTER, cause=cause))
     return tuple(found)

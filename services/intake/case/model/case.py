@@ -10,32 +10,12 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from chassis.local_time import to_local_day
 from contracts.categories import Purpose, Traits
-from contracts.intake.events import CancelCause, Closure
-from contracts.intake.views.cases import (
-    Addition,
-    Attempt,
-    CaseReceipt,
-    Channel,
-    KeptFor,
-    Redaction,
-    TimeClaim,
-)
+from contracts.intake.views.cases import CaseReceipt, KeptFor, Redaction
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import CENTRE, PROCEDURES, CaseAudience, Procedure, Restriction, pick_narrowest
-from contracts.vocabulary import (
-    Building,
-    Evidence,
-    Kind,
-    LawfulChannel,
-    MediaKind,
-    Point,
-    RefusalReason,
-    Role,
-    Urgency,
-)
+from contracts.vocabulary import Evidence, MediaKind, Role, Urgency
 from services.intake.case.model.danger import DANGER_FIELDS, Alarm, Danger
 from services.intake.case.model.privacy import Privacy
 from services.intake.case.model.states import By, State
@@ -43,122 +23,72 @@ from services.intake.case.model.values import (
     Absence,
     AccessScope,
     Accusation,
+    CasePlace,
+    Classification,
     Document,
+    Ending,
     Interests,
+    Report,
     Stage,
-    Urging,
+    Work,
 )
 
 CaseId = NewType("CaseId", UUID)
 
 
 _UNCLASSIFIED = Traits()
+PARTS = {
+    "place": CasePlace,
+    "report": Report,
+    "classification": Classification,
+    "work": Work,
+    "ending": Ending,
+}
+_PART_OF = {name: part for part, kind in PARTS.items() for name in vars(kind) if not name.startswith("_")}
+# Where a case has the value of a column or of a view's field, unless that is at its root.
+PATHS = {name: f"{part}.{name}" for name, part in _PART_OF.items()}
+PATHS |= {name: f"danger.{field}" for name, field in DANGER_FIELDS.items()}
 
 
 class Case(msgspec.Struct, frozen=True, kw_only=True):
     """A case 案件, from its report to its archiving.
 
-    `reporter_id` is None for an anonymous report. `version` counts timeline entries, late facts included, and
-    is the ETag; `emitted` counts events. `state_since` is the time of the last change of state, and
-    `aside_at` the time when the case was merged, refused or cancelled.
+    `version` counts timeline entries, late facts included, and is the ETag; `emitted` counts events.
+    `state_since` is the time of the last change of state. `split_with` lists the other cases split from the
+    same report, and `absent` its persons who have died or left.
 
-    `stated_traits` are those of its category, and None while it has none. Read them as `traits`.
-
-    `lead`, `order_id`, `handler_id`, `attempts` and `due_at` (the department's deadline) belong to the
-    current cycle. `conferences` counts referrals to the joint conference. `split_with` lists the other cases
-    split from the same report, and `former_places` the communities and grids before reorganisations.
+    `incident_id` is the case's own id if it is an incident's main case. For a report, it is the last incident
+    that the report joined. It is kept when the report leaves, so that no rule attaches the report again.
 
     `confidential_by` is the role that marked the case confidential, and `redaction` the dispatcher's version
     for those who may not read the original.
-
-    `signed` is true once any department has signed for the case, and `returned` while its order is back with
-    the dispatcher. `review_on` is the last day of its latest suspension.
-
-    `incident_id` is the case's own id if it is an incident's main case. For a report, it is the last incident
-    that the report joined. The value is kept when the report leaves the incident, so that no rule attaches
-    the report again.
-
-    `absent` are its persons who have died or left. `watch_building` is the building that a case
-    without an address follows: that of a missed check-in, or of an applicant who has moved.
-    `submitter_id` is the resident who sent an application from home. The reporter is then the applicant, and
-    both have a reporter's rights.
-
-    The `text` before the position `typed_from` is the product's own wording, such as the item of a check.
-
-    `city_due_at` is when the city's 12345 platform wants its reply, and `city_reminded` names the last
-    reminder of that (`hotline/deadlines.py`).
     """
 
     case_id: CaseId
     number: str
     state: State
-    community: str
-    grid: str
-    text: str
-    address: str
-    point: Point | None
-    building: Building | None = None
-    household: str | None = None
-    occurred_at: datetime
-    channel: Channel
-    reported_by: By
-    reporter_id: UUID | None
-    reported_at: datetime
-    updated_at: datetime
     state_since: datetime
-    cycle: int = 1
-    escalation: int = 0
-    category: str | None = None
-    kind: Kind | None = None
-    urgency: Urgency | None = None
-    stated_traits: Traits | None = None
-    lead: str | None = None
-    co_handlers: tuple[str, ...] = ()
-    order_id: UUID | None = None
-    handler_id: UUID | None = None
-    documents: tuple[Document, ...] = ()
-    attempts: tuple[Attempt, ...] = ()
-    due_at: datetime | None = None
-    due_provisional: bool = False
-    question: str | None = None
-    answer: str | None = None
-    master_id: UUID | None = None
-    refusal: RefusalReason | None = None
-    lawful_channel: LawfulChannel | None = None
-    cancelled_for: CancelCause | None = None
-    conferences: int = 0
-    closure: Closure | None = None
-    score: int | None = None
-    resolved: bool | None = None
-    seal: str | None = None
-    closed_at: datetime | None = None
-    archived_at: datetime | None = None
-    aside_at: datetime | None = None
+    updated_at: datetime
     version: int = 0
     emitted: int = 0
+    place: CasePlace
+    report: Report
+    classification: Classification = Classification()
+    work: Work = Work()
+    ending: Ending = Ending()
+    documents: tuple[Document, ...] = ()
+    released_picture: UUID | None = None
+    master_id: UUID | None = None
     split_with: tuple[UUID, ...] = ()
-    former_places: tuple[str, ...] = ()
+    incident_id: UUID | None = None
     confidential_by: By | None = None
     redaction: Redaction | None = None
-    additions: tuple[Addition, ...] = ()
-    signed: bool = False
-    returned: bool = False
-    review_on: date | None = None
-    time_claim: TimeClaim | None = None
-    urging: Urging | None = None
-    released_picture: UUID | None = None
-    danger: Danger = Danger()
     accusation: Accusation | None = None
-    interests: Interests = Interests()
-    proceeding: CaseProceeding | None = None
-    incident_id: UUID | None = None
     privacy: Privacy = Privacy()
+    interests: Interests = Interests()
+    danger: Danger = Danger()
+    proceeding: CaseProceeding | None = None
     absent: tuple[Absence, ...] = ()
-    watch_building: str | None = None
-    submitter_id: UUID | None = None
-    city_due_at: datetime | None = None
-    city_reminded: str | None = None
-    typed_from: int = 0
 
     @property
     def is_incident(self) -> bool:
@@ -176,7 +106,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
         If no alarm is stored, the danger counts as having been certain since the time of the report.
         """
-        return self.danger.alarm or Alarm(since=self.reported_at)
+        return self.danger.alarm or Alarm(since=self.report.reported_at)
 
     @property
     def certain(self) -> bool:
@@ -194,44 +124,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.danger.is_active and self.danger.rescue_id is None
 
     @property
-    def typed_text(self) -> str:
-        """The part of the text that a person typed. Only this is read as a report."""
-        return self.text[self.typed_from :]
-
-    @property
-    def later_words(self) -> tuple[str, ...]:
-        """The texts added after the report: the answer to the last question, and the additions."""
-        return tuple(filter(None, (self.answer, *(each.text for each in self.additions))))
-
-    @property
-    def times_urged(self) -> int:
-        """How often the case was urged."""
-        return 0 if self.urging is None else self.urging.times
-
-    @property
-    def urged_at(self) -> datetime | None:
-        """When the case was last urged."""
-        return None if self.urging is None else self.urging.at
-
-    @property
     def released_photo(self) -> Document | None:
         """The photo that staff have released for anybody to see, unless it was removed from the case."""
         return next((each for each in self.documents if each.media_id == self.released_picture), None)
-
-    @property
-    def longitude_deg(self) -> float | None:
-        """The longitude of `point`, for its database column."""
-        return None if self.point is None else self.point.longitude_deg
-
-    @property
-    def latitude_deg(self) -> float | None:
-        """The latitude of `point`, for its database column."""
-        return None if self.point is None else self.point.latitude_deg
-
-    @property
-    def question_open(self) -> bool:
-        """Whether the reporter has not answered the last question."""
-        return self.question is not None and self.answer is None
 
     @property
     def awaits_papers(self) -> bool:
@@ -251,17 +146,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return is_sent and not (self.danger.is_active or self.confidential)
 
     @property
-    def is_relayed(self) -> bool:
-        """Whether the hotline or a clerk entered the report for somebody.
-
-        That person may have no way to read a question.
-        """
-        return self.reported_by in {By.HOTLINE, By.CLERK}
-
-    @property
     def unsigned(self) -> bool:
         """Whether no department has signed for the case. Always false for work created by a resolution."""
-        return not self.signed and self.cycle == 1 and self.reported_by is not By.GOVERNANCE
+        return not self.work.signed and self.work.cycle == 1 and self.report.reported_by is not By.GOVERNANCE
 
     @property
     def report_files(self) -> tuple[Document, ...]:
@@ -269,15 +156,10 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return tuple(each for each in self.documents if each.stage is Stage.REPORT)
 
     @property
-    def has_staff_words(self) -> bool:
-        """Whether staff have added any text to the report."""
-        return any(each.role != By.REPORTER for each in self.additions)
-
-    @property
     def unheard_recordings(self) -> tuple[Document, ...]:
         """The report's recordings, unless staff have added text to the report since they came."""
         sounds = (each for each in self.report_files if each.kind is MediaKind.SOUND)
-        unheard = (each for each in sounds if each.unheard or not self.has_staff_words)
+        unheard = (each for each in sounds if each.unheard or not self.report.has_staff_words)
         return tuple(unheard) if self.danger.rescue_of is None else ()
 
     @property
@@ -291,24 +173,14 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return tuple(each.transcript for each in self.documents if each.transcript)
 
     @property
-    def anonymous(self) -> bool:
-        """Whether the report is anonymous."""
-        return self.reporter_id is None
-
-    @property
     def traits(self) -> Traits:
         """What its category was when the case got it. Redefining that code changes nothing here."""
-        return self.stated_traits or _UNCLASSIFIED
+        return self.classification.stated_traits or _UNCLASSIFIED
 
     @property
     def meaning(self) -> int:
         """The meaning that its category's code had when the case got it."""
         return self.traits.meaning
-
-    @property
-    def category_procedure(self) -> Procedure | None:
-        """The procedure of `traits`, for its database column."""
-        return None if self.category is None else self.traits.procedure
 
     @property
     def procedure(self) -> Procedure:
@@ -341,7 +213,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """Whether the case is about a danger to a person. A danger of unknown kind counts as one."""
         public = self.current_alarm.public if self.danger.is_active else None
         if public is None:
-            is_unknown = self.danger.is_active and self.urgency is not Urgency.URGENT
+            is_unknown = self.danger.is_active and self.classification.urgency is not Urgency.URGENT
             public = not is_unknown and not self.traits.serves(Purpose.RESCUE)
         return (self.traits.serves(Purpose.VIOLENCE) or not public) and not self.privacy.shared
 
@@ -407,8 +279,17 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         petition = self.proceeding and self.proceeding.petition
         if not petition:
             return ()
-        is_urgent_work = self.urgency is Urgency.URGENT and self.procedure is not Procedure.PETITION
+        is_urgent_work = (
+            self.classification.urgency is Urgency.URGENT and self.procedure is not Procedure.PETITION
+        )
         return () if self.holds_danger and is_urgent_work else petition.answered_before
+
+    def with_changes(self, **changes: Any) -> Case:
+        """Return a copy of the case with some fields changed, whichever of its `PARTS` they are in."""
+        for name in [each for each in changes if each in _PART_OF]:
+            part = changes.get(_PART_OF[name]) or getattr(self, _PART_OF[name])
+            changes[_PART_OF[name]] = msgspec.structs.replace(part, **{name: changes.pop(name)})
+        return msgspec.structs.replace(self, **changes)
 
     def with_danger(self, **changes: object) -> Case:
         """Return a copy of the case with some fields of its danger changed."""
@@ -424,12 +305,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def workers(self) -> tuple[UUID, ...]:
         """The accounts that did the work."""
-        return (*self.interests.workers, *filter(None, [self.handler_id]))
-
-    def list_urgers_on_day(self, at: datetime) -> tuple[UUID, ...]:
-        """Return the accounts that have urged the case on the local day of `at`."""
-        urging = self.urging
-        return urging.by if urging is not None and to_local_day(urging.at) == to_local_day(at) else ()
+        return (*self.interests.workers, *filter(None, [self.work.handler_id]))
 
     @property
     def confidential(self) -> bool:
@@ -440,19 +316,14 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def access_scope(self) -> AccessScope:
         """The fields that authorization depends on."""
         return AccessScope(
-            grid=self.grid,
-            community=self.community,
-            reporter_id=self.reporter_id,
-            submitter_id=self.submitter_id,
-            departments=self.departments,
-            is_call=self.reported_by is By.HOTLINE,
+            grid=self.place.grid,
+            community=self.place.community,
+            reporter_id=self.report.reporter_id,
+            submitter_id=self.report.submitter_id,
+            departments=self.work.departments,
+            is_call=self.report.reported_by is By.HOTLINE,
             restriction=self.restriction,
         )
-
-    @property
-    def departments(self) -> tuple[str, ...]:
-        """The current lead 主办 and co-handlers 协办."""
-        return self.co_handlers if self.lead is None else (self.lead, *self.co_handlers)
 
     def acting(self, role: By) -> By:
         """Return the role that acts in place of `role` if that one is accused, and otherwise `role`."""
@@ -461,11 +332,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     def is_reported_by(self, account: UUID | None) -> bool:
         """Return whether the account reported this case, or submitted it for its applicant."""
-        return account is not None and account in (self.reporter_id, self.submitter_id)
-
-    def handled_by(self, department: str) -> bool:
-        """Return whether a department is the lead 主办 or a co-handler 协办 now."""
-        return department in self.departments
+        return account is not None and account in (self.report.reporter_id, self.report.submitter_id)
 
     def receipt(self) -> CaseReceipt:
         """Return the receipt that answers a command on this case."""
@@ -475,7 +342,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             incident_id=self.current_incident or msgspec.UNSET,
             number=self.number,
             state=self.state,
-            cycle=self.cycle,
+            cycle=self.work.cycle,
             version=self.version,
         )
 
@@ -503,8 +370,8 @@ def add_documents(case: Case, evidence: Iterable[Evidence], stage: Stage) -> tup
             sha256=each.sha256,
             kind=each.kind,
             stage=stage,
-            cycle=case.cycle,
-            unheard=each.kind is MediaKind.SOUND and stage is Stage.REPORT and case.has_staff_words,
+            cycle=case.work.cycle,
+            unheard=each.kind is MediaKind.SOUND and stage is Stage.REPORT and case.report.has_staff_words,
         )
         for each in new.values()
     )
@@ -516,15 +383,21 @@ def filter_new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evide
     return tuple(each for each in evidence if each.media_id not in existing)
 
 
-def copy_fields(case: Case, view: type[msgspec.Struct]) -> dict[str, Any]:
-    """Return the values of the fields that a view shares with a case or with the case's danger."""
-    return {name: get(case) for name, get in _find_shared_fields(view)}
+def build_case(**fields: Any) -> Case:
+    """Build a case from the fields of its root and of its `PARTS`."""
+    parts: dict[str, Any] = {
+        part: kind(**{name: fields.pop(name) for name in kind.__struct_fields__ if name in fields})
+        for part, kind in PARTS.items()
+    }
+    return Case(**parts, **fields)
+
+
+def copy_fields(case: Case, names: tuple[str, ...]) -> dict[str, Any]:
+    """Return the values of those of the named fields that a case has, in any part or in its danger."""
+    return {name: get(case) for name, get in _find_getters(names)}
 
 
 @cache
-def _find_shared_fields(view: type[msgspec.Struct]) -> list[tuple[str, Callable[[Case], Any]]]:
-    return [
-        (name, attrgetter(f"danger.{DANGER_FIELDS[name]}" if name in DANGER_FIELDS else name))
-        for name in view.__struct_fields__
-        if name in DANGER_FIELDS or hasattr(Case, name)
-    ]
+def _find_getters(names: tuple[str, ...]) -> list[tuple[str, Callable[[Case], Any]]]:
+    known = (name for name in names if name in PATHS or (hasattr(Case, name) and name not in PARTS))
+    return [(name, attrgetter(PATHS.get(name, name))) for name in known]

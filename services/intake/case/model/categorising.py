@@ -7,15 +7,14 @@ from msgspec.structs import replace
 from contracts.categories import Traits
 from contracts.procedures import PROCEDURES, pick_narrowest
 from services.intake.case.model.case import Case
+from services.intake.case.model.values import Classification
 from services.intake.reference.values import Category
-
-CATEGORY_FIELDS = ("category", "kind", "urgency", "stated_traits")
 
 
 def copy_category(category: Category | None) -> dict[str, Any]:
     """Return the fields of a case that has this category, as it is defined now, or that has none."""
     if category is None:
-        return dict.fromkeys(CATEGORY_FIELDS)
+        return dict.fromkeys(Classification.__struct_fields__)
     return {
         "category": category.code,
         "kind": category.kind,
@@ -26,7 +25,7 @@ def copy_category(category: Category | None) -> dict[str, Any]:
 
 def is_category_of(case: Case, category: Category | None) -> bool:
     """Return whether a category is still the one that a case got: in its code, meaning and procedure."""
-    if category is None or category.code != case.category:
+    if category is None or category.code != case.classification.category:
         return False
     return (category.traits.meaning, category.traits.procedure) == (
         case.traits.meaning,
@@ -41,7 +40,7 @@ def keep_traits(case: Case, category: Category) -> Category:
     more people read it.
     """
     old, new = case.traits, category.traits
-    if category.code != case.category or _is_narrower(new, old):
+    if category.code != case.classification.category or _is_narrower(new, old):
         return category
     is_kept = old.meaning == new.meaning or _is_narrower(old, new)
     return replace(category, traits=old) if is_kept else category

@@ -34,7 +34,7 @@ IS_RELAYED = is_one_of(c.reported_by, (By.HOTLINE, By.CLERK))
 # Joins a case with the time limit of its present state.
 IS_CURRENT_WAIT = sa.and_(waits.c.case_id == c.case_id, waits.c.state == c.state)
 IS_DUE_BY_DEPARTMENT = equals_any(c.state, DUE_BY_DEPARTMENT)
-# The same as `time_limits.current_deadline`. It needs the join by `IS_CURRENT_WAIT`.
+# The same as `get_current_deadline`. It needs the join by `IS_CURRENT_WAIT`.
 NEXT_DUE_AT = sa.func.coalesce(waits.c.due_at, sa.case((IS_DUE_BY_DEPARTMENT, c.due_at)))
 
 IS_POSSIBLE_DANGER = json_at(c.alarm, "possible") == inline("true")

@@ -44,7 +44,7 @@ def add_worker(case: Case, principal: Principal) -> Case:
     workers = {*case.interests.workers, *filter(None, [principal.account])}
     roles = {*case.interests.worker_roles, *(each for each in STAFF if principal.has(each))}
     interests = replace(case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles)))
-    return replace(case, interests=interests)
+    return case.with_changes(interests=interests)
 
 
 def describe_correction(case: Case, conclusion: Conclusion) -> dict[str, object]:
@@ -65,11 +65,14 @@ def clear_outdated(before: Case, after: Case) -> Case:
     record = after.proceeding
     if record is None or record is not before.proceeding:
         return after
-    has_changed_hands = after.returned or (before.procedure, before.lead) != (after.procedure, after.lead)
-    if has_changed_hands or after.cycle != before.cycle:
-        return replace(after, proceeding=replace(record, waits_until=None, conclusion=None))
+    has_changed_hands = after.work.returned or (before.procedure, before.work.lead) != (
+        after.procedure,
+        after.work.lead,
+    )
+    if has_changed_hands or after.work.cycle != before.work.cycle:
+        return after.with_changes(proceeding=replace(record, waits_until=None, conclusion=None))
     if before.waits_until is not None and after.state is not before.state:
-        return replace(after, proceeding=replace(record, waits_until=None))
+        return after.with_changes(proceeding=replace(record, waits_until=None))
     return after
 
 
@@ -79,11 +82,13 @@ def judge_agreement(before: Case, after: Case) -> Case:
     A passed check marks the agreement as kept, and a failed check as broken. Reopening the case makes it
     undecided again.
     """
-    agreement, is_redone = before.conclusion, after.cycle != before.cycle
+    agreement, is_redone = before.conclusion, after.work.cycle != before.work.cycle
     is_check = before.state is State.ANSWERED
     if agreement is None or agreement.finding not in AGREEMENTS or not (is_check or is_redone):
         return after
     kept = not is_redone if is_check else None
     mediation = replace(get_mediation(after), kept=kept)
     broken = agreement if kept is False else None
-    return replace(after, proceeding=replace(get_record(after), mediation=mediation, broken_agreement=broken))
+    return after.with_changes(
+        proceeding=replace(get_record(after), mediation=mediation, broken_agreement=broken)
+    )

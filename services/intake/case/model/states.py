@@ -1,4 +1,4 @@
-"""The states of a case, its steps, and the roles that take them. `lifecycle.py` connects them. Pure."""
+"""The states of a case, its steps, and the roles that take them. The life-cycle table connects them. Pure."""
 
 from enum import StrEnum
 

@@ -308,7 +308,9 @@ def _read_page_with_related(
     summaries = []
     for line in found:
         case = cases[line.summary.case_id]
-        readable = hide_unreadable(case, _find_disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS).text
+        readable = hide_unreadable(
+            case, _find_disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS
+        ).report.text
         summary = _add_excerpt(line.summary, case, principal)
         summaries.append(add_matches(summary, meaning, readable, related=case.case_id in ranks))
     items, next_cursor = CURSORS.page(
@@ -340,7 +342,7 @@ def list_excerpts(database: Database, principal: Principal, query: ListExcerpts)
                 build_excerpt(case, disclosure or OF_OTHER_RESIDENTS),
                 redirect_by=due.get(case.case_id),
                 due_at=limits.get(case.case_id, msgspec.UNSET),
-                reported_at=case.reported_at,
+                reported_at=case.report.reported_at,
                 mine=case.is_reported_by(principal.account),
                 applicant_id=_get_own_applicant(case, principal),
             )
@@ -396,7 +398,7 @@ def _find_disclosure_by_role(principal: Principal, case: Case) -> Disclosure | N
 def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.UnsetType:
     """Return whom a case is for, if it is an application that the caller has made."""
     is_own = case.is_reported_by(principal.account) and get_application(case) is not None
-    return case.reporter_id if is_own and case.reporter_id else msgspec.UNSET
+    return case.report.reporter_id if is_own and case.report.reporter_id else msgspec.UNSET
 
 
 def _add_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
@@ -414,7 +416,9 @@ def _add_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> Case
         address=excerpt.address,
         picture=excerpt.picture,
         mine=case.is_reported_by(principal.account),
-        asks_you=case.is_reported_by(principal.account) and case.question_open and case.state in UNRESOLVED,
+        asks_you=case.is_reported_by(principal.account)
+        and case.report.question_open
+        and case.state in UNRESOLVED,
         confidential=case.confidential,
     )
 

@@ -88,7 +88,7 @@ def list_own_reports(database: Database, principal: Principal, query: ListOwnRep
             else ()
         )
         hidden = find_joined_in_secret(connection, principal)
-    page, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.reported_at, last.case_id))
+    page, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.report.reported_at, last.case_id))
     return OwnReports(
         items=tuple(_build_view(each) for each in page if not is_kept_from_session(principal, each)),
         joined=tuple(each for each in joined if each.case_id not in hidden),
@@ -104,7 +104,7 @@ def find_joined_in_secret(connection: Connection, principal: Principal) -> set[U
 
 
 def _build_view(case: Case) -> OwnReport:
-    shown = copy_fields(case, OwnReport)
+    shown = copy_fields(case, OwnReport.__struct_fields__)
     files = (each.media_id for each in case.documents if each.stage is Stage.REPORT)
     transcripts = list_transcripts(case, {each.media_id for each in case.unheard_recordings})
     return OwnReport(**shown, files=tuple(files), transcripts=transcripts or msgspec.UNSET)
@@ -115,7 +115,7 @@ def _add_ratings(connection: Connection, reports: Sequence[Case]) -> list[Case]:
     ids = [each.case_id for each in reports if each.master_id]
     rows = connection.execute(_RATINGS, {"ids": ids}).all() if ids else []
     said = {case_id: {"resolved": fixed, "score": score} for case_id, fixed, score in rows}
-    return [msgspec.structs.replace(each, **said.get(each.case_id, {})) for each in reports]
+    return [each.with_changes(**said.get(each.case_id, {})) for each in reports]
 
 
 QUERIES = (answer(ListOwnReports, list_own_reports),)

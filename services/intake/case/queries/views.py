@@ -37,13 +37,15 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
     """Return the view of a case, limited to what the caller may see. It never names the reporter."""
     unheard = {each.media_id for each in case.unheard_recordings}
     case = hide_unreadable(case, disclosure)
-    due = get_current_deadline(case.state, extras.wait, due_at=case.due_at, provisional=case.due_provisional)
+    due = get_current_deadline(
+        case.state, extras.wait, due_at=case.work.due_at, provisional=case.work.due_provisional
+    )
     is_own_danger = case.danger.is_active and case.is_reported_by(principal.account)
-    shown = copy_fields(case, CaseView)
+    shown = copy_fields(case, CaseView.__struct_fields__)
     shown |= {
-        "traits": msgspec.UNSET if case.category is None else case.traits,
+        "traits": msgspec.UNSET if case.classification.category is None else case.traits,
         "step": SIX_STEPS[case.state],
-        "address": case.address if disclosure.exactly else None,
+        "address": case.place.address if disclosure.exactly else None,
         "mine": case.is_reported_by(principal.account),
         "danger_kinds": (is_own_danger and case.current_alarm.purposes) or msgspec.UNSET,
         "withheld": disclosure.access in {Access.REDACTED, Access.PROGRESS},
@@ -52,13 +54,13 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
         "unheard": any(each.media_id in unheard for each in case.documents) or msgspec.UNSET,
         "verifier": list_verifiers(case)[0],
         "incident_id": case.current_incident or msgspec.UNSET,
-        "city_due_at": (disclosure.access is not Access.PROGRESS and case.city_due_at) or msgspec.UNSET,
+        "city_due_at": (disclosure.access is not Access.PROGRESS and case.work.city_due_at) or msgspec.UNSET,
         "supporters": extras.supporters,
-        "attempts": len(case.attempts),
-        "tried": case.attempts,
+        "attempts": len(case.work.attempts),
+        "tried": case.work.attempts,
         "released_picture": case.released_photo and case.released_photo.media_id,
-        "reopen_until": case.closed_at + REOPENING_PERIOD
-        if case.state is State.CLOSED and case.closed_at
+        "reopen_until": case.ending.closed_at + REOPENING_PERIOD
+        if case.state is State.CLOSED and case.ending.closed_at
         else None,
     }
     return CaseView(**shown | due._asdict())
@@ -79,14 +81,14 @@ def build_excerpt(case: Case, disclosure: Disclosure) -> CaseExcerpt:
     pictures = (each.media_id for each in case.documents if each.kind in _PICTURES)
     return CaseExcerpt(
         case_id=case.case_id,
-        excerpt=case.text[:EXCERPT_CHARACTERS],
-        address=case.address if disclosure.exactly else None,
+        excerpt=case.report.text[:EXCERPT_CHARACTERS],
+        address=case.place.address if disclosure.exactly else None,
         picture=next(pictures, None),
-        category=case.category or msgspec.UNSET,
+        category=case.classification.category or msgspec.UNSET,
         meaning=case.meaning,
         is_private=case.restriction.is_private,
         is_incident=case.is_incident or msgspec.UNSET,
-        point=case.point if disclosure.exactly else None,
+        point=case.place.point if disclosure.exactly else None,
     )
 
 
@@ -96,11 +98,11 @@ def build_merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport
     return MergedReport(
         case_id=case.case_id,
         number=case.number,
-        community=case.community,
-        grid=case.grid,
-        category=case.category,
+        community=case.place.community,
+        grid=case.place.grid,
+        category=case.classification.category,
         meaning=case.meaning,
-        reported_at=case.reported_at,
+        reported_at=case.report.reported_at,
         excerpt=excerpt.excerpt,
         address=excerpt.address,
         master_id=case.master_id,
@@ -130,14 +132,14 @@ def build_timeline_view(
     """
     if case.state in UNRESOLVED:
         # A conclusion counts only once its order is completed.
-        pending = (Step.CONCLUDE, case.cycle)
+        pending = (Step.CONCLUDE, case.work.cycle)
         entries = [
             msgspec.structs.replace(each, detail={}) if (each.step, each.cycle) == pending else each
             for each in entries
         ]
     if (held := case.privacy.held) is not None and not disclosure.held_words:
         entries = [_hide_held_text(each) if each.at >= held.since else each for each in entries]
-    if case.anonymous:
+    if case.report.anonymous:
         entries = [window_code.remove_flag(each) for each in entries]
     if disclosure.access is not Access.REDACTED or not _was_never_open(case, entries):
         return tuple(build_entry_view(each, disclosure) for each in entries)

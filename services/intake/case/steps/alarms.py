@@ -33,7 +33,7 @@ def flag_report(
         found = (found or Recognition(""))._replace(certain=True)
     if found is None:
         return case
-    is_urgent = case.urgency is Urgency.URGENT
+    is_urgent = case.classification.urgency is Urgency.URGENT
     is_alerted = ticked or (is_urgent and (found.certain or is_rescue))
     return case.with_danger(
         is_active=True,
@@ -136,4 +136,4 @@ def apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus)
 
 def build_answer_fields(case: Case) -> dict[str, object]:
     """Return the fields of the event that confirms or dismisses a danger."""
-    return {"lead": case.lead, "alerted": case.danger.status in _IN_FORCE}
+    return {"lead": case.work.lead, "alerted": case.danger.status in _IN_FORCE}

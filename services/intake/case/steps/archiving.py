@@ -44,7 +44,7 @@ def _seal_and_archive(case: Case, row: Row, actor: Actor, *, entries: Entries, s
     seal = compute_seal(
         case_id=case.case_id,
         number=case.number,
-        text=case.text,
+        text=case.report.text,
         evidence=case.documents,
         entries=(entry.shown() for entry in entries),
         salt=salt,

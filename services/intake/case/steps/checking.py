@@ -56,7 +56,7 @@ def fail_check(case: Case, command: FailCheck, principal: Principal, *, now: dat
         actor,
         changes=start_next_cycle(case) | {"documents": add_documents(case, evidence, Stage.CHECK)},
         detail=detail | {"reason": reason},
-        event_fields={"lead": case.lead, "checked_by": actor.account},
+        event_fields={"lead": case.work.lead, "checked_by": actor.account},
     )
 
 
@@ -77,8 +77,8 @@ def _validate_check(
     facts = GuardInput(actor, case, reason, evidence, SiteVisit(own_point, afar_reason))
     row = transition(case.state, step, facts)
     detail = {}
-    if case.point is not None and own_point is not None:
-        detail["distance_m"] = str(round(measure_distance_m(case.point, own_point)))
+    if case.place.point is not None and own_point is not None:
+        detail["distance_m"] = str(round(measure_distance_m(case.place.point, own_point)))
     if is_from_afar(facts):
         detail |= {"afar": "true", "afar_reason": afar_reason}
     return ValidatedCheck(row, actor, evidence, detail)

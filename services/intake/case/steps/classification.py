@@ -2,8 +2,6 @@
 
 from datetime import date, datetime
 
-import msgspec
-
 from chassis.principal import Principal
 from chassis.refusal import Invalid
 from contracts.intake.commands.corrections import CorrectCategory
@@ -12,7 +10,7 @@ from contracts.procedures import Procedure
 from contracts.vocabulary import Urgency
 from services.intake.case.lifecycle import procedure_guards
 from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
-from services.intake.case.lifecycle.guard_input import Classification
+from services.intake.case.lifecycle.guard_input import NewCategory
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step
 from services.intake.case.model import validation
 from services.intake.case.model.case import Case
@@ -34,7 +32,7 @@ def waits_for_dispatcher(case: Case) -> bool:
     is_delicate = case.danger.needs_reader or case.confidential or case.unheard or case.may_accuse_unread
     if case.is_complaint or case.recused:
         return True
-    return is_delicate and case.urgency not in {None, Urgency.URGENT}
+    return is_delicate and case.classification.urgency not in {None, Urgency.URGENT}
 
 
 def classify_by_rule(
@@ -51,7 +49,7 @@ def classify_by_rule(
     limit.
     """
     return apply_classification(
-        case, Classification(category), Actor(By.RULE, now), lead=lead, co_handlers=(), due_on=due_on
+        case, NewCategory(category), Actor(By.RULE, now), lead=lead, co_handlers=(), due_on=due_on
     )
 
 
@@ -65,7 +63,7 @@ def classify_automatically(case: Case, category: Category, *, lead: str, now: da
     lead = choose_lead(case, category, usual=lead)
     return advance(
         case,
-        check_step(case, Step.CLASSIFY, actor, request=Classification(category)),
+        check_step(case, Step.CLASSIFY, actor, request=NewCategory(category)),
         actor,
         changes=_compute_category_changes(case, category) | mark_as_read(case) | {"lead": lead},
         detail={"category": category.code, "lead": lead, "co_handlers": "", "automatic": "true"},
@@ -75,7 +73,7 @@ def classify_automatically(case: Case, category: Category, *, lead: str, now: da
 
 def apply_classification(
     case: Case,
-    choice: Classification,
+    choice: NewCategory,
     actor: Actor,
     *,
     lead: str | None,
@@ -128,7 +126,7 @@ def correct_category(
     """更正类别: a dispatcher corrects the category or the departments, with a reason."""
     actor = authorize_actor(case, Step.CORRECT_CATEGORY, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
-    choice = Classification(category, unknown_departments)
+    choice = NewCategory(category, unknown_departments)
     return _apply_correction(
         case, choice, actor, lead=command.lead, co_handlers=command.co_handlers, reason=reason
     )
@@ -136,12 +134,12 @@ def correct_category(
 
 def correct_by_rule(case: Case, category: Category, *, lead: str | None = None, now: datetime) -> Outcome:
     """更正类别: correct the category by rule, when a property company or street office may not keep it."""
-    return _apply_correction(case, Classification(category), Actor(By.RULE, now), lead=lead, co_handlers=None)
+    return _apply_correction(case, NewCategory(category), Actor(By.RULE, now), lead=lead, co_handlers=None)
 
 
 def _apply_correction(
     case: Case,
-    choice: Classification,
+    choice: NewCategory,
     actor: Actor,
     *,
     lead: str | None,
@@ -150,12 +148,14 @@ def _apply_correction(
 ) -> Outcome:
     """Change the category. The departments change when dispatch reports that it has offered the order."""
     category = choice.category
-    own = category.department if category is not None and case.state in UNRESOLVED else case.lead
+    own = category.department if category is not None and case.state in UNRESOLVED else case.work.lead
     chosen = lead or own or ""
     helpers = (
-        tuple(each for each in case.co_handlers if each != chosen) if co_handlers is None else co_handlers
+        tuple(each for each in case.work.co_handlers if each != chosen)
+        if co_handlers is None
+        else co_handlers
     )
-    same_departments = (chosen, set(helpers)) == (case.lead, set(case.co_handlers))
+    same_departments = (chosen, set(helpers)) == (case.work.lead, set(case.work.co_handlers))
     unchanged = same_departments and is_category_of(case, category)
     row = check_step(
         case, Step.CORRECT_CATEGORY, actor, text=reason, request=choice._replace(changes_nothing=unchanged)
@@ -166,7 +166,7 @@ def _apply_correction(
     _check_departments(case, category, chosen, helpers, by=actor.by)
     if not (same_departments or case.state in UNRESOLVED):
         raise Invalid("the department has answered; only the category can change", field="lead")
-    detail = {"category": category.code, "from_category": case.category or "", "lead": chosen}
+    detail = {"category": category.code, "from_category": case.classification.category or "", "lead": chosen}
     if helpers:
         detail["co_handlers"] = ",".join(helpers)
     return advance(
@@ -201,7 +201,7 @@ def _check_departments(
 ) -> None:
     if lead in co_handlers or len(set(co_handlers)) < len(co_handlers):
         raise Invalid("name each department once, as the lead or as a co-handler", field="co_handlers")
-    classified = msgspec.structs.replace(case, **_compute_category_changes(case, category))
+    classified = case.with_changes(**_compute_category_changes(case, category))
     if case.state not in UNRESOLVED:
         return
     if any(map(classified.restriction.bars, (lead, *co_handlers))):

@@ -45,20 +45,24 @@ def flag_report(case: Case, command: ReportCase) -> Case:
     An urgent report that reads like a complaint is marked as confidential instead, so that the work is not
     delayed.
     """
-    found = find_accusation(case.typed_text)
+    found = find_accusation(case.report.typed_text)
     if command.complaint or command.accused_role or case.is_complaint:
-        case = replace(case, confidential_by=By.REPORTER)
+        case = case.with_changes(confidential_by=By.REPORTER)
     elif found is None:
         return case
-    elif case.urgency is Urgency.URGENT:
-        return replace(case, confidential_by=case.confidential_by or By.DISPATCHER)
+    elif case.classification.urgency is Urgency.URGENT:
+        return case.with_changes(confidential_by=case.confidential_by or By.DISPATCHER)
     # Whoever takes down a complaint for an unnamed visitor must not get a reporter's hold on it.
-    if case.is_relayed and not command.caller and case.channel not in {Channel.APP, Channel.WEB}:
-        case = replace(case, reporter_id=None)
+    if (
+        case.report.is_relayed
+        and not command.caller
+        and case.report.channel not in {Channel.APP, Channel.WEB}
+    ):
+        case = case.with_changes(reporter_id=None)
     role = command.accused_role or (found.role if found else None)
     # A district may have retired the category of complaints, and then has to use another.
     is_declared = command.complaint is True and case.is_complaint
-    return replace(case, accusation=Accusation(role=role, declared=is_declared))
+    return case.with_changes(accusation=Accusation(role=role, declared=is_declared))
 
 
 def name_accused(case: Case, command: NameAccused, principal: Principal, *, now: datetime) -> Outcome:
@@ -68,7 +72,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
     role, department = command.accused_role, command.accused_department
     if role is Role.INSPECTOR and not adjust_roles(case.restriction, principal).has(role):
         raise Forbidden("only the reporter or an inspector can keep a complaint from the inspectors")
-    if department in case.departments and case.state in UNRESOLVED:
+    if department in case.work.departments and case.state in UNRESOLVED:
         raise DepartmentAccused
     by = By.INSPECTOR if principal.has(Role.INSPECTOR) else actor.by
     outcome = advance(
@@ -76,7 +80,7 @@ def name_accused(case: Case, command: NameAccused, principal: Principal, *, now:
         row,
         actor,
         detail={"accused_role": role or "", "accused_department": department or ""},
-        event_fields={"lead": case.lead, "co_handlers": case.co_handlers},
+        event_fields={"lead": case.work.lead, "co_handlers": case.work.co_handlers},
     )
     # Somebody who steps aside does so in their own role.
     return outcome._replace(entries=tuple(replace(each, role=by) for each in outcome.entries))
@@ -87,8 +91,7 @@ def _set_accused(case: Case, role: Role | None, department: str | None) -> Case:
     if inherited.audience is CaseAudience.HIDDEN:
         inherited = replace(inherited, accused_role=role, accused_department=department)
     accusation = replace(case.accusation or Accusation(), role=role, department=department)
-    return replace(
-        case,
+    return case.with_changes(
         accusation=accusation if case.is_complaint else None,
         privacy=replace(case.privacy, inherited=inherited),
     )

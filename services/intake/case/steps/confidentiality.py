@@ -100,7 +100,7 @@ def redact(case: Case, command: RedactCase, principal: Principal, *, now: dateti
 
 def _name_departments(case: Case) -> dict[str, object]:
     """Return the event fields that name the departments whose access changes."""
-    return {"lead": case.lead, "co_handlers": case.co_handlers}
+    return {"lead": case.work.lead, "co_handlers": case.work.co_handlers}
 
 
 DECISIONS = {MarkConfidential: mark, LiftConfidentiality: lift, RedactCase: redact}

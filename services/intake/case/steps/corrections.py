@@ -37,35 +37,35 @@ def correct_place(
     reason = validation.clean_text(command.reason, "reason")
     point = validation.clean_point(command.point)
     requested = _compute_place(case, command, point)
-    changes = {name: new for name, new in requested.items() if new != getattr(case, name)}
+    changes = {name: new for name, new in requested.items() if new != getattr(case.place, name)}
     row = check_step(case, Step.CORRECT_PLACE, actor, text=reason, request=NewPlace(frozenset(changes), grid))
     detail = {"reason": reason, "changed": ",".join(changes)}
     if "grid" in changes and grid is not None:
         changes["community"] = grid.community
         detail["grid"] = grid.code
-    if point is not None and case.point is not None:
-        detail["moved_m"] = str(round(measure_distance_m(case.point, point)))
-    from_grid = case.grid if "grid" in changes else None
+    if point is not None and case.place.point is not None:
+        detail["moved_m"] = str(round(measure_distance_m(case.place.point, point)))
+    from_grid = case.place.grid if "grid" in changes else None
     return advance(case, row, actor, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
 
 
 def _compute_place(case: Case, command: CorrectPlace, point: Point | None) -> dict[str, object]:
     """Return all fields that say where a case is after a correction. Raises: Invalid."""
     typed = None if command.address is None else validation.clean_address(command.address)
-    grid = command.grid_code or case.grid
-    former = "" if case.building is None else case.building.name.zh
+    grid = command.grid_code or case.place.grid
+    former = "" if case.place.building is None else case.place.building.name.zh
     if command.building:
         if not command.found_place:
             raise Invalid("this building is not found; choose it from the list", field="building")
-        rest = case.address.removeprefix(former).strip() if typed is None else typed
-        return {**compute_place(command.found_place, rest, point or case.point), "grid": grid}
-    address = case.address if typed is None else typed
-    fields: dict[str, object] = {"point": point or case.point, "address": address, "grid": grid}
-    if grid != case.grid:
+        rest = case.place.address.removeprefix(former).strip() if typed is None else typed
+        return {**compute_place(command.found_place, rest, point or case.place.point), "grid": grid}
+    address = case.place.address if typed is None else typed
+    fields: dict[str, object] = {"point": point or case.place.point, "address": address, "grid": grid}
+    if grid != case.place.grid:
         fields["watch_building"] = None
-    if grid != case.grid or (address != case.address and former not in address):
+    if grid != case.place.grid or (address != case.place.address and former not in address):
         return fields | {"building": None, "household": None}
-    return fields if address == case.address else fields | {"household": None}
+    return fields if address == case.place.address else fields | {"household": None}
 
 
 def add_evidence(case: Case, command: AddEvidence, principal: Principal, *, now: datetime) -> Outcome:
@@ -121,7 +121,7 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
     text = validation.clean_text(command.text, "text")
     evidence = validation.clean_evidence(command.evidence)
     row = check_step(case, Step.ADD_TEXT, actor, text=text, evidence=evidence)
-    is_written_down = case.unheard and not case.text and actor.by is not By.REPORTER
+    is_written_down = case.unheard and not case.report.text and actor.by is not By.REPORTER
     documents = add_documents(case, evidence, Stage.REPORT)
     if actor.by is not By.REPORTER:
         documents = tuple(replace(each, unheard=False) for each in documents)
@@ -134,16 +134,16 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
         row,
         actor,
         changes={
-            "text": text if is_written_down else case.text,
-            "address": add_stated_place(case.address, text) if may_state_place else case.address,
-            "additions": (*case.additions, Addition(at=actor.now, role=actor.by, text=text)),
+            "text": text if is_written_down else case.report.text,
+            "address": add_stated_place(case.place.address, text) if may_state_place else case.place.address,
+            "additions": (*case.report.additions, Addition(at=actor.now, role=actor.by, text=text)),
             "documents": documents,
             "danger": alarms.add_recognition(case, recognised, now=now),
         },
         detail={"text": text},
         event_fields={
             "state": case.state,
-            "lead": case.lead,
+            "lead": case.work.lead,
             "suspected": recognised is not None,
             "confidential": case.confidential,
         },
@@ -163,7 +163,7 @@ def correct_result(case: Case, command: CorrectResult, principal: Principal, *, 
     documents = add_documents(case, evidence, Stage.RESULT)
     detail = {"text": text, "department": principal.department or ""}
     if command.media is not None:
-        if principal.department_at(case.community) != case.lead:
+        if principal.department_at(case.place.community) != case.work.lead:
             raise Forbidden("only the lead removes a file of its result")
         wrong = _find_removable(case, documents, command.media)
         documents = tuple(each for each in documents if each != wrong)
@@ -189,12 +189,16 @@ def _find_removable(case: Case, documents: tuple[Document, ...], media_id: UUID)
 
     Raises: Invalid, EvidenceMissing.
     """
-    own = [each for each in documents if (each.stage, each.cycle) == (Stage.RESULT, case.cycle)]
+    own = [each for each in documents if (each.stage, each.cycle) == (Stage.RESULT, case.work.cycle)]
     wrong = next((each for each in own if each.media_id == media_id), None)
     if wrong is None:
         raise Invalid("this file is not, or no longer, attached here; reload the page", field="media")
     left = {each.kind for each in own if each != wrong}
-    if wrong.kind is MediaKind.PHOTO and case.kind in VISIBLE_KINDS and MediaKind.PHOTO not in left:
+    if (
+        wrong.kind is MediaKind.PHOTO
+        and case.classification.kind in VISIBLE_KINDS
+        and MediaKind.PHOTO not in left
+    ):
         raise EvidenceMissing(missing="photo")
     if not left & {MediaKind.PHOTO, MediaKind.DOCUMENT}:
         raise EvidenceMissing(missing="document")
@@ -203,7 +207,7 @@ def _find_removable(case: Case, documents: tuple[Document, ...], media_id: UUID)
 
 def _choose_stage(case: Case, actor: Actor) -> Stage:
     """Return the stage of added files: report for the reporter, result for a department, else check."""
-    if actor.account is not None and actor.account == case.reporter_id:
+    if actor.account is not None and actor.account == case.report.reporter_id:
         return Stage.REPORT
     return Stage.RESULT if actor.by is By.DEPARTMENT else Stage.CHECK
 

@@ -82,7 +82,7 @@ def apply_resolution(case: Case, fact: ResolutionAdopted, *, now: datetime) -> O
         },
         event_fields={
             "cause": ReopenCause.CONFERENCE,
-            "escalation": case.escalation,
+            "escalation": case.work.escalation,
             "lead": fact.lead,
             "due_on": fact.due_on,
         },
@@ -124,7 +124,9 @@ def _apply_or_record_late(
 
 def _is_current(case: Case, fact: WorkOrderEvent) -> bool:
     """Return whether an event concerns the current cycle and order; an offer sets a new current order."""
-    return fact.cycle == case.cycle and (isinstance(fact, WorkOrderOffered) or fact.order_id == case.order_id)
+    return fact.cycle == case.work.cycle and (
+        isinstance(fact, WorkOrderOffered) or fact.order_id == case.work.order_id
+    )
 
 
 def _compute_effect(case: Case, fact: WorkOrderEvent) -> Effect:
@@ -173,11 +175,15 @@ def _extend_petition(case: Case, fact: WorkOrderEvent) -> dict[str, object]:
 
     All extensions together postpone the answer by at most 30 days.
     """
-    if not isinstance(fact, WorkOrderExtended) or case.procedure is not Procedure.PETITION or not case.due_at:
+    if (
+        not isinstance(fact, WorkOrderExtended)
+        or case.procedure is not Procedure.PETITION
+        or not case.work.due_at
+    ):
         return {}
     record = case.proceeding or CaseProceeding()
     petition = record.petition or Petition()
-    days = min((fact.due_at - case.due_at).days, PETITION_EXTENSION_DAYS - petition.extended_days)
+    days = min((fact.due_at - case.work.due_at).days, PETITION_EXTENSION_DAYS - petition.extended_days)
     if days <= 0 or petition.review_of is not None:
         return {}
     extended = replace(
@@ -205,7 +211,7 @@ def _compute_completion_effect(
         ),
         "documents": add_documents(case, fact.evidence, Stage.RESULT),
         # Nobody waits for an answer any more; the timeline keeps the question.
-        "question": None if case.question_open else case.question,
+        "question": None if case.report.question_open else case.report.question,
     }
     # Whether the answer was in time depends on when dispatch accepted it, not on when the event arrives.
     result = {
@@ -219,11 +225,11 @@ def _compute_completion_effect(
         changes["time_claim"] = TimeClaim(done_at=fact.claimed_at, received_at=fact.at)
         result["claimed_at"] = fact.claimed_at.isoformat()
     earlier = {
-        each.sha256 for each in case.documents if (each.stage, each.cycle) != (Stage.RESULT, case.cycle)
+        each.sha256 for each in case.documents if (each.stage, each.cycle) != (Stage.RESULT, case.work.cycle)
     }
     if any(each.kind is MediaKind.PHOTO and each.sha256 in earlier for each in fact.evidence):
         result["photo_reused"] = "true"
-    if case.cycle > 1 and case.procedure is not Procedure.DISPUTE:
+    if case.work.cycle > 1 and case.procedure is not Procedure.DISPUTE:
         # The figures count an answer without this mark by the rule under which it was published.
         result["rework"] = "true"
     return Effect(changes, detail | result, event_fields)

@@ -27,8 +27,9 @@ def hold_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime
     if not case.danger.is_active:
         raise GuestLimit
     alarm = replace(case.current_alarm, in_flood=exceeded is Allowance.FLOODED)
-    return replace(
-        case.with_danger(beyond_limit=True, alarm=alarm, status=DangerStatus.SUSPECTED, due_at=None),
+    return case.with_danger(
+        beyond_limit=True, alarm=alarm, status=DangerStatus.SUSPECTED, due_at=None
+    ).with_changes(
         **copy_category(None),
         privacy=replace(case.privacy, unread=True),
     )

@@ -15,7 +15,7 @@ def inherit(case: Case, source: Case) -> Case:
     """
     own, passed = case.privacy.inherited, _get_inheritance(source)
     # A department that already has the work must be able to finish it.
-    department = None if passed.accused_department in case.departments else passed.accused_department
+    department = None if passed.accused_department in case.work.departments else passed.accused_department
     inherited = Inheritance(
         audience=pick_narrowest(own.audience, passed.audience),
         accused_role=passed.accused_role or own.accused_role,
@@ -23,8 +23,7 @@ def inherit(case: Case, source: Case) -> Case:
     )
     mark = source.confidential_by or (By.DISPATCHER if source.confidential else None)
     has_post = case.privacy.names_post or source.privacy.names_post
-    return replace(
-        case,
+    return case.with_changes(
         confidential_by=case.confidential_by or mark,
         privacy=replace(case.privacy, inherited=inherited, names_post=has_post),
     )
@@ -40,7 +39,7 @@ def restrict_if_quoting(case: Case, source: Case) -> Case:
         return case
     own = case.privacy.inherited
     inherited = replace(own, audience=pick_narrowest(own.audience, CaseAudience.CENTRE))
-    return replace(case, privacy=replace(case.privacy, inherited=inherited))
+    return case.with_changes(privacy=replace(case.privacy, inherited=inherited))
 
 
 def has_more_to_pass_on(case: Case, before: Case) -> bool:

@@ -40,12 +40,12 @@ def report(
     """Create a new danger case from the text of a step, and link the two cases."""
     case = step.case
     second = second._replace(text=_append_first_report(second.text, case))
-    new = splitting.build_second_case(replace(case, reported_at=now, occurred_at=now), second)
+    new = splitting.build_second_case(case.with_changes(reported_at=now, occurred_at=now), second)
     new = inheritance.restrict_if_quoting(alarms.flag_report(new, found, now=now), case)
     if case.danger.beyond_limit:
         new = guests.hold_for_dispatcher(new, Allowance.FLOODED, now=now)
     first = add_link(step, new)._replace(
-        case=replace(case, split_with=(*case.split_with, new.case_id)),
+        case=case.with_changes(split_with=(*case.split_with, new.case_id)),
         # The new report wakes the dispatchers.
         events=tuple(
             replace(each, suspected=False) if isinstance(each, CaseTextAdded) else each
@@ -63,7 +63,7 @@ def add_link(step: Outcome, to: Case) -> Outcome:
 
 def _append_first_report(text: str, case: Case) -> str:
     """Return the new text followed by the earlier text, which may say what and where the danger is."""
-    said = (case.typed_text, *case.later_words)
+    said = (case.report.typed_text, *case.report.later_words)
     earlier = "\n".join(each for each in said if each and each != text)
     label = "First report: " if text.isascii() else "原上报："
     return f"{text}\n{label}{earlier}"[:MAX_TEXT_LENGTH] if earlier else text

@@ -89,8 +89,12 @@ def _is_given(local: LocalLead, category: Category) -> bool:
 
 
 def _list_places(case: Case) -> tuple[str, ...]:
-    return (*([case.building.code] if case.building else []), case.grid, case.community)
+    return (
+        *([case.place.building.code] if case.place.building else []),
+        case.place.grid,
+        case.place.community,
+    )
 
 
 def _list_texts(case: Case) -> tuple[str, ...]:
-    return (case.text, *case.later_words)
+    return (case.report.text, *case.report.later_words)

@@ -78,11 +78,11 @@ def merge(
     if (case.is_complaint or master.case.is_complaint) and not is_alike:
         raise Invalid("a complaint about staff is merged only with another about the same people")
     has_application = any(each.proceeding and each.proceeding.application for each in (case, master.case))
-    if has_application and case.reporter_id != master.case.reporter_id:
+    if has_application and case.report.reporter_id != master.case.report.reporter_id:
         raise Invalid("each applicant gets a decision of their own; leave these cases apart")
     if not set(case.recused) <= set(master.case.recused):
         raise Invalid("a review is merged only with another review of the same departments' answers")
-    is_repair = master.case.category is not None and not master.case.restriction.is_private
+    is_repair = master.case.classification.category is not None and not master.case.restriction.is_private
     outcome = advance(
         case,
         row,
@@ -103,7 +103,7 @@ def _covers_danger(master: Case, case: Case) -> bool:
 
 def _list_new_supporters(merged: SupportedCase, now: datetime) -> Supporters:
     """Return the reporter and supporters of a merged case, as supporters for the main case."""
-    reporter_id = merged.case.reporter_id
+    reporter_id = merged.case.report.reporter_id
     if reporter_id is None:
         return merged.supporters
     own = Supporter(account_id=reporter_id, since=now, from_case=merged.case.case_id)
@@ -115,7 +115,9 @@ def _combine_supporters(master: SupportedCase, added: Iterable[Supporter], *, no
     by_account = {each.account_id: each for each in master.supporters}
     for each in added:
         known = by_account.get(each.account_id)
-        if each.account_id != master.case.reporter_id and (known is None or each.affected > known.affected):
+        if each.account_id != master.case.report.reporter_id and (
+            known is None or each.affected > known.affected
+        ):
             by_account[each.account_id] = msgspec.structs.replace(each, since=now)
     return tuple(by_account.values())
 
@@ -142,7 +144,7 @@ def support(
     row = check_step(case, Step.SUPPORT, actor)
     account = require_account_id(principal)
     own = joined.entry_of(account)
-    if account == case.reporter_id or (own is not None and own.affected):
+    if account == case.report.reporter_id or (own is not None and own.affected):
         return None
     new = Supporter(account_id=account, since=now, from_case=case.case_id)
     outcome = advance(case, row, actor, event_fields={"supporter_id": account})

@@ -2,8 +2,6 @@
 
 from datetime import datetime
 
-import msgspec
-
 from chassis.principal import Principal, require_account_id
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
 from contracts.categories import Flag
@@ -28,12 +26,14 @@ FOLLOWERS = roles_of(Step.SUPPORT, State.CLASSIFIED)
 
 def has_public_category(case: Case, categories: Meanings) -> bool:
     """Return whether a case got its category in the meaning that is public, and while it could be public."""
-    return categories.get(case.category or "") == case.traits.meaning and case.traits.has(Flag.PUBLISHABLE)
+    return categories.get(case.classification.category or "") == case.traits.meaning and case.traits.has(
+        Flag.PUBLISHABLE
+    )
 
 
 def is_public(case: Case, categories: Meanings) -> bool:
     """Return whether a case is visible to the public, given the district's public categories."""
-    is_listed = has_public_category(case, categories) and case.kind in VISIBLE_KINDS
+    is_listed = has_public_category(case, categories) and case.classification.kind in VISIBLE_KINDS
     return is_listed and case.state in PUBLIC_STATES and not case.restriction.is_private
 
 
@@ -121,7 +121,7 @@ def withdraw_picture(case: Case, command: WithdrawPicture, principal: Principal,
 
 def _emit_without_entry(case: Case, fields: dict[str, object], now: datetime) -> Outcome:
     """Return the event of a change of followers, without a timeline entry."""
-    updated = msgspec.structs.replace(case, emitted=case.emitted + 1)
+    updated = case.with_changes(emitted=case.emitted + 1)
     return Outcome(updated, (build_event(CaseFollowingChanged, updated, now, fields),), ())
 
 

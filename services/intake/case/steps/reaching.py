@@ -40,7 +40,7 @@ def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: date
         actor,
         changes={"question": question, "answer": None},
         detail={"question": question, "department": principal.department or ""},
-        event_fields={"relayed": case.is_relayed and not is_reporter_absent(case)},
+        event_fields={"relayed": case.report.is_relayed and not is_reporter_absent(case)},
     )
 
 
@@ -51,7 +51,7 @@ def get_reporter_to_ring(case: Case, *, department_name: str, is_responsible: bo
     other department, the petition is about that department, so the number is withheld. Raises:
     ReporterUnknown, PhoneWithheld.
     """
-    if case.reporter_id is None:
+    if case.report.reporter_id is None:
         raise ReporterUnknown
     if is_kept_from_department(case, department_name=department_name, is_responsible=is_responsible):
         raise PhoneWithheld
@@ -70,7 +70,9 @@ def find_stated_phone(case: Case, timeline: Sequence[Entry]) -> str | None:
     Departments see these texts without the number.
     """
     answers = (each.detail.get("answer", "") for each in timeline if each.step is Step.ANSWER_QUESTION)
-    own = "\n".join((case.text, *(each.text for each in case.additions if each.role == By.REPORTER)))
+    own = "\n".join(
+        (case.report.text, *(each.text for each in case.report.additions if each.role == By.REPORTER))
+    )
     stated = [phone for each in (*_CONTACT.findall(own), *answers) for phone in find_phones(each)]
     return stated[-1] if stated else None
 
@@ -103,7 +105,7 @@ def get_caller_with_question(case: Case, principal: Principal) -> UUID:
         list_roles(case, Step.ANSWER_QUESTION, principal.account) - {By.REPORTER},
         case.access_scope,
     )
-    if not (case.is_relayed and case.question_open):
+    if not (case.report.is_relayed and case.report.question_open):
         raise PhoneWithheld
     return get_reporter_to_contact(case)
 
@@ -119,7 +121,7 @@ def complains_about(words: str, department_name: str) -> bool:
 
 
 def _join_texts(case: Case) -> str:
-    return "\n".join((case.text, *case.later_words))
+    return "\n".join((case.report.text, *case.report.later_words))
 
 
 DECISIONS = {AskByDepartment: ask}

@@ -34,12 +34,12 @@ def update_readers(step: Outcome, before: Case, *, now: datetime) -> Outcome:
     is_told = any(isinstance(each, _RESTRICTING) and each.restriction == restriction for each in events)
     if case.may_accuse_unread and not (before.may_accuse_unread or case.confidential):
         cause = ReadersChange.WORDS_HELD
-    elif case.lead is not None and restriction != before.restriction and not is_told:
+    elif case.work.lead is not None and restriction != before.restriction and not is_told:
         cause = ReadersChange.AUDIENCE
     else:
         return step._replace(case=case, events=events)
-    case = replace(case, emitted=case.emitted + 1)
-    fields = {"lead": case.lead, "co_handlers": case.co_handlers, "cause": cause}
+    case = case.with_changes(emitted=case.emitted + 1)
+    fields = {"lead": case.work.lead, "co_handlers": case.work.co_handlers, "cause": cause}
     return step._replace(
         case=case, events=(*events, build_event(CaseConfidentialityChanged, case, now, fields))
     )

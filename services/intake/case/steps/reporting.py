@@ -26,7 +26,7 @@ from services.intake.case.lifecycle.guard_input import GuardInput, NewReport
 from services.intake.case.lifecycle.permissions import check_step
 from services.intake.case.lifecycle.table import Row, roles_of, transition
 from services.intake.case.model import validation
-from services.intake.case.model.case import Case, add_documents
+from services.intake.case.model.case import Case, add_documents, build_case
 from services.intake.case.model.categorising import copy_category
 from services.intake.case.model.danger import Danger
 from services.intake.case.model.privacy import Privacy
@@ -97,15 +97,15 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     reporter_id = None if command.anonymous else _choose_reporter(command, principal, by)
     case = _create_case(command, context, channel=command.channel, by=by, reporter_id=reporter_id, now=now)
     if is_confidential:
-        case = msgspec.structs.replace(case, confidential_by=By.REPORTER)
+        case = case.with_changes(confidential_by=By.REPORTER)
     if command.for_rescuer:
-        case = msgspec.structs.replace(case, redaction=Redaction(text=mask_numbers(text), place=True))
+        case = case.with_changes(redaction=Redaction(text=mask_numbers(text), place=True))
     if by is By.CLERK and command.caller and not command.anonymous:
-        case = msgspec.structs.replace(case, privacy=Privacy(taken_by=principal.account))
+        case = case.with_changes(privacy=Privacy(taken_by=principal.account))
     case = complaints.flag_report(case, command)
     if case.is_reported_by(principal.account):
         own_roles = tuple(each for each in sorted(STAFF) if principal.has(each))
-        case = msgspec.structs.replace(case, interests=Interests(reporter_roles=own_roles))
+        case = case.with_changes(interests=Interests(reporter_roles=own_roles))
     case = alarms.flag_report(
         case, context.recognised, ticked=command.danger is True, is_rescue=context.is_rescue, now=now
     )
@@ -136,13 +136,13 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
 
 
 def _add_files(case: Case, evidence: tuple[Evidence, ...]) -> Case:
-    return msgspec.structs.replace(case, documents=add_documents(case, evidence, Stage.REPORT))
+    return case.with_changes(documents=add_documents(case, evidence, Stage.REPORT))
 
 
 def _describe_report(command: ReportCase, case: Case, principal: Principal) -> dict[str, str]:
     detail = {
-        "channel": case.channel,
-        "category": case.category,
+        "channel": case.report.channel,
+        "category": case.classification.category,
         "place_in_doubt": "true" if command.place_in_doubt else None,
         "separate": "true" if command.separate else None,
         "guest": principal.scope[GUEST] if principal.is_guest else None,
@@ -188,12 +188,12 @@ def settle_on_spot(
         row,
         Actor(by, now, account),
         changes={"documents": documents, "closure": Closure.SELF, "closed_at": now},
-        detail={"category": command.category, "channel": case.channel},
+        detail={"category": command.category, "channel": case.report.channel},
         event_fields={
             "closure": Closure.SELF,
-            "channel": case.channel,
+            "channel": case.report.channel,
             "reported_by": by,
-            "occurred_at": case.occurred_at,
+            "occurred_at": case.report.occurred_at,
             "evidence": evidence,
         },
     )
@@ -246,9 +246,11 @@ def create_from_watch(fact: WatchEscalated, context: ReportContext, *, now: date
     request = NewReport(context.grid, command.occurred_at)
     row = check_step(None, Step.REPORT, Actor(By.SYSTEM, now), text=command.text, request=request)
     case = _create_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
-    detail = {"channel": case.channel, **({} if case.category is None else {"category": case.category})}
-    alerted = msgspec.structs.replace(
-        case,
+    detail = {
+        "channel": case.report.channel,
+        **({} if case.classification.category is None else {"category": case.classification.category}),
+    }
+    alerted = case.with_changes(
         danger=Danger(is_active=True, status=DangerStatus.ALERTED),
         privacy=Privacy(shared=True),
         watch_building=fact.building or None,
@@ -270,8 +272,8 @@ def create_for_incident(
         None, Step.REPORT, Actor(By.SYSTEM, now), text=text, request=NewReport(context.grid, now)
     )
     case = _create_case(command, context, channel=command.channel, by=By.SYSTEM, reporter_id=None, now=now)
-    main = msgspec.structs.replace(case, incident_id=incident_id)
-    detail = {"channel": case.channel, "category": case.category or ""}
+    main = case.with_changes(incident_id=incident_id)
+    detail = {"channel": case.report.channel, "category": case.classification.category or ""}
     outcome = record_report(main, row, account=None, evidence=(), detail=detail, now=now)
     return chain_step(
         _add_flags(outcome, is_incident=True),
@@ -296,33 +298,28 @@ def _create_case(
 ) -> Case:
     grid, category = context.grid, context.category
     assert grid is not None, "a report without a known grid is refused"
-    # Fields of the report that the case has as well are stored unchanged.
-    same = {
-        name: getattr(command, name) for name in command.__struct_fields__ if name in Case.__struct_fields__
-    }
-    checked = {
-        "number": context.number,
-        "state": State.REPORTED,
-        "grid": grid.code,
-        "community": grid.community,
-        "text": validation.clean_text(command.text, _TEXT),
-        "typed_from": same.get("typed_from") or 0,
+    return build_case(
+        case_id=command.case_id,
+        number=context.number,
+        state=State.REPORTED,
+        grid=grid.code,
+        community=grid.community,
+        text=validation.clean_text(command.text, _TEXT),
+        typed_from=(isinstance(command, ReportCase) and command.typed_from) or 0,
         **compute_place(
             command.found_place or None,
             validation.clean_address(command.address),
             validation.clean_point(command.point),
         ),
-        "occurred_at": validation.clean_instant(command.occurred_at, "occurred_at", now=now),
-        "channel": channel,
-        "reported_by": by,
-        "reporter_id": reporter_id,
-        "reported_at": now,
-        "updated_at": now,
-        "state_since": now,
-        "danger": Danger(),
+        occurred_at=validation.clean_instant(command.occurred_at, "occurred_at", now=now),
+        channel=channel,
+        reported_by=by,
+        reporter_id=reporter_id,
+        reported_at=now,
+        updated_at=now,
+        state_since=now,
         **copy_category(category),
-    }
-    return Case(**same | checked)
+    )
 
 
 def record_report(
@@ -338,15 +335,15 @@ def record_report(
     return advance(
         case,
         row,
-        Actor(case.reported_by, now, account),
+        Actor(case.report.reported_by, now, account),
         changes={"documents": add_documents(case, evidence, Stage.REPORT)},
         detail=detail,
         event_fields={
-            "channel": case.channel,
-            "reported_by": case.reported_by,
-            "wordless": not case.text,
+            "channel": case.report.channel,
+            "reported_by": case.report.reported_by,
+            "wordless": not case.report.text,
             "suspected": case.danger.status is DangerStatus.SUSPECTED,
-            "occurred_at": case.occurred_at,
+            "occurred_at": case.report.occurred_at,
             "evidence": evidence,
         },
     )

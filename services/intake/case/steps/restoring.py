@@ -46,7 +46,7 @@ def restore(case: Case, command: RestoreCase, principal: Principal, *, now: date
 
 def restore_for_city(case: Case, reason: str, actor: Actor) -> Outcome:
     """退回重办: undo a refusal or a withdrawal that the city has not accepted."""
-    by = By.DISPATCHER if case.refusal else By.HOTLINE
+    by = By.DISPATCHER if case.ending.refusal else By.HOTLINE
     row = check_step(case, Step.RESTORE, Actor(by, actor.now), text=reason)
     return _return_to_triage(case, row, actor, detail={"from_state": case.state, "reason": reason}, ended=())
 

@@ -2,8 +2,6 @@
 
 from datetime import date, datetime
 
-import msgspec
-
 from chassis.principal import Principal
 from contracts.intake.commands.cases import (
     RecordAttempt,
@@ -45,7 +43,7 @@ def record_attempt(case: Case, command: RecordAttempt, principal: Principal, *, 
         case,
         row,
         actor,
-        changes={"attempts": (*case.attempts, Attempt(channel=command.channel, at=at))},
+        changes={"attempts": (*case.work.attempts, Attempt(channel=command.channel, at=at))},
         detail={"channel": command.channel, "at": at.isoformat()},
     )
 
@@ -89,7 +87,7 @@ def record_unreachable(
         row,
         actor,
         changes={"closure": Closure.UNREACHABLE, "closed_at": now},
-        detail={"attempts": str(len(case.attempts))},
+        detail={"attempts": str(len(case.work.attempts))},
         event_fields={"closure": Closure.UNREACHABLE},
     )
 
@@ -126,7 +124,7 @@ def reopen(case: Case, command: ReopenCase, principal: Principal, *, now: dateti
     actor = authorize_actor(case, Step.REOPEN, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
     row = check_step(case, Step.REOPEN, actor, text=reason)
-    open_again = msgspec.structs.replace(case, **_NOT_CLOSED)
+    open_again = case.with_changes(**_NOT_CLOSED)
     detail = {"reason": reason} | _describe_former_rating(case)
     return _reopen_or_escalate(open_again, row, actor, cause=ReopenCause.NEW_FACT, detail=detail)
 
@@ -140,7 +138,7 @@ def resume_incident(main: Case, reason: str, *, due_on: date | None = None, now:
         changes=start_next_cycle(main) | dict(_NOT_CLOSED),
         detail={"reason": reason},
         event_fields={
-            "escalation": main.escalation,
+            "escalation": main.work.escalation,
             "cause": ReopenCause.NEW_FACT,
             "due_on": due_on,
             "resumes_incident": True,
@@ -161,7 +159,7 @@ def reopen_for_city(case: Case, reason: str, actor: Actor) -> Outcome:
         actor,
         changes=start_next_cycle(case) | dict(_NOT_CLOSED),
         detail={"reason": reason} | _describe_former_rating(case),
-        event_fields={"escalation": case.escalation, "cause": ReopenCause.NEW_FACT},
+        event_fields={"escalation": case.work.escalation, "cause": ReopenCause.NEW_FACT},
     )
 
 
@@ -180,23 +178,23 @@ def correct_rating(case: Case, command: CorrectRating, principal: Principal, *, 
 
 def _describe_former_rating(case: Case) -> dict[str, str]:
     """Return timeline details with the case's previous rating, so that the figures can subtract it."""
-    if case.score is None:
+    if case.ending.score is None:
         return {}
-    return {"was_resolved": str(case.resolved).lower(), "was_score": str(case.score)}
+    return {"was_resolved": str(case.ending.resolved).lower(), "was_score": str(case.ending.score)}
 
 
 def _reopen_or_escalate(
     case: Case, row: Row, actor: Actor, *, cause: ReopenCause, detail: dict[str, str]
 ) -> Outcome:
     if row.target is State.CLASSIFIED:
-        escalation = case.escalation + 1
+        escalation = case.work.escalation + 1
         changes = start_next_cycle(case) | {"escalation": escalation}
         event_fields: Values = {"escalation": escalation, "cause": cause}
     else:
         # The count identifies the conference's item: a case may come before it twice in one cycle.
-        conferences = case.conferences + 1
+        conferences = case.work.conferences + 1
         changes = {"conferences": conferences}
-        event_fields = {"escalation": case.escalation, "conference": conferences}
+        event_fields = {"escalation": case.work.escalation, "conference": conferences}
     return advance(case, row, actor, changes=changes, detail=detail, event_fields=event_fields)
 
 

@@ -17,18 +17,21 @@ _RELAYED_STEPS = REPORTERS_STEPS | {Step.RECORD_DISSATISFIED, Step.REOPEN}
 
 def is_from_public(case: Case) -> bool:
     """Return whether a resident, a guest or a caller made a report, rather than staff or the system."""
-    is_own_observation = bool(case.interests.reporter_roles) and case.channel in {Channel.APP, Channel.WEB}
-    return case.reported_by is By.RESIDENT or (case.is_relayed and not is_own_observation)
+    is_own_observation = bool(case.interests.reporter_roles) and case.report.channel in {
+        Channel.APP,
+        Channel.WEB,
+    }
+    return case.report.reported_by is By.RESIDENT or (case.report.is_relayed and not is_own_observation)
 
 
 def screen_report(case: Case) -> Case:
     """Hold a new report for the centre unless it is known to be ordinary, or is urgent work."""
     if not is_from_public(case):
         return case
-    has_post = case.privacy.names_post or names_post(case.text)
-    is_doubtful = case.category is None or has_post or case.unheard
-    unread = is_doubtful and case.urgency is not Urgency.URGENT
-    return replace(case, privacy=replace(case.privacy, unread=unread, names_post=has_post))
+    has_post = case.privacy.names_post or names_post(case.report.text)
+    is_doubtful = case.classification.category is None or has_post or case.unheard
+    unread = is_doubtful and case.classification.urgency is not Urgency.URGENT
+    return case.with_changes(privacy=replace(case.privacy, unread=unread, names_post=has_post))
 
 
 def get_reporter_texts(entry: Entry) -> dict[str, str]:
@@ -52,7 +55,9 @@ def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -
     has_post = is_public and any(
         names_post(text) for each in said for text in get_reporter_texts(each).values()
     )
-    cannot_wait = case.state in UNRESOLVED and (case.is_pressing or case.urgency is Urgency.URGENT)
+    cannot_wait = case.state in UNRESOLVED and (
+        case.is_pressing or case.classification.urgency is Urgency.URGENT
+    )
     waits, held = has_post and not cannot_wait, case.privacy.held
     if held is None and said and (waits or tells_of_person):
         held = HeldWords(since=said[0].at, taken_by=said[0].actor)
@@ -63,7 +68,7 @@ def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -
         shared=case.privacy.shared and not (is_public and said and case.danger.alarm != before.danger.alarm),
         held=held and _extend_held(held, step, before, said, waits=waits),
     )
-    return case if privacy == case.privacy else replace(case, privacy=privacy)
+    return case if privacy == case.privacy else case.with_changes(privacy=privacy)
 
 
 def mark_as_read(case: Case) -> dict[str, object]:

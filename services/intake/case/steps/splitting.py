@@ -13,7 +13,7 @@ from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
 from services.intake.case.lifecycle.guard_input import NewReport
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step
 from services.intake.case.model import validation
-from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.case import Case, CaseId, build_case, copy_fields
 from services.intake.case.model.privacy import Privacy
 from services.intake.case.model.states import By, State, Step
 from services.intake.case.model.values import Accusation
@@ -96,18 +96,18 @@ def list_report_evidence(case: Case) -> tuple[Evidence, ...]:
 
 def build_second_case(case: Case, second: SecondCase) -> Case:
     """Build a second case with the reporter, place, times and privacy of the first."""
-    new = Case(
+    new = build_case(
         case_id=CaseId(second.case_id),
         number=second.number,
         state=State.REPORTED,
         text=second.text,
         typed_from=second.typed_from,
-        updated_at=case.reported_at,
-        state_since=case.reported_at,
+        updated_at=case.report.reported_at,
+        state_since=case.report.reported_at,
         split_with=(case.case_id,),
         accusation=replace(case.accusation or Accusation(), declared=False) if case.is_complaint else None,
         privacy=Privacy(taken_by=case.privacy.taken_by),
-        **{name: getattr(case, name) for name in _SAME},
+        **copy_fields(case, _SAME),
     )
     return screening.screen_report(inherit(new, case))
 
@@ -116,8 +116,8 @@ def record_second(
     new: Case, first: Case, grid: Grid, evidence: tuple[Evidence, ...], *, now: datetime
 ) -> Outcome:
     """Record a second case as if its reporter had reported it separately."""
-    by = By.SYSTEM if new.reported_by is By.GOVERNANCE else new.reported_by
-    request = NewReport(grid, new.occurred_at, is_danger=new.danger.is_active)
-    row = check_step(None, Step.REPORT, Actor(by, now), text=new.text, request=request)
-    detail = {"channel": new.channel.value, "other_id": str(first.case_id), "other": first.number}
-    return record_report(new, row, account=None, evidence=evidence, detail=detail, now=new.reported_at)
+    by = By.SYSTEM if new.report.reported_by is By.GOVERNANCE else new.report.reported_by
+    request = NewReport(grid, new.report.occurred_at, is_danger=new.danger.is_active)
+    row = check_step(None, Step.REPORT, Actor(by, now), text=new.report.text, request=request)
+    detail = {"channel": new.report.channel.value, "other_id": str(first.case_id), "other": first.number}
+    return record_report(new, row, account=None, evidence=evidence, detail=detail, now=new.report.reported_at)

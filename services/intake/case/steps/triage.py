@@ -15,7 +15,7 @@ from contracts.intake.commands.cases import (
 from contracts.intake.commands.corrections import ResumeTriage
 from contracts.intake.events import CancelCause
 from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, chain_step, describe_limit_end
-from services.intake.case.lifecycle.guard_input import Classification, Deadline, Related
+from services.intake.case.lifecycle.guard_input import Deadline, NewCategory, Related
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step, find_timer_row
 from services.intake.case.lifecycle.table import Row
 from services.intake.case.lifecycle.time_limits import Wait, compute_answer_due
@@ -101,7 +101,7 @@ def answer_question(
             "danger": alarms.add_recognition(case, recognised, now=now),
         },
         detail={"answer": answer},
-        event_fields={"evidence": evidence, "lead": case.lead, "co_handlers": case.co_handlers},
+        event_fields={"evidence": evidence, "lead": case.work.lead, "co_handlers": case.work.co_handlers},
     )
 
 
@@ -175,7 +175,7 @@ def classify(
     the category is a rescue category (`is_rescue`).
     """
     actor = authorize_actor(case, Step.CLASSIFY, principal, command.expected_version, now=now)
-    choice = Classification(category, unknown_departments)
+    choice = NewCategory(category, unknown_departments)
     classify_it = partial(
         apply_classification, choice=choice, actor=actor, lead=command.lead, co_handlers=command.co_handlers
     )

@@ -21,7 +21,9 @@ _AT_WORK = frozenset({State.CLASSIFIED, State.IN_PROGRESS})
 
 def get_deadline(case: Case, wait: Wait | None) -> CurrentDeadline:
     """Return the deadline of the case's current step."""
-    return get_current_deadline(case.state, wait, due_at=case.due_at, provisional=case.due_provisional)
+    return get_current_deadline(
+        case.state, wait, due_at=case.work.due_at, provisional=case.work.due_provisional
+    )
 
 
 def is_overdue(case: Case, wait: Wait | None, now: datetime) -> bool:
@@ -38,7 +40,7 @@ def add_timing(related: Related, case: Case, wait: Wait | None, now: datetime) -
 
 def may_urge(case: Case, wait: Wait | None, account: UUID | None, *, follows: bool, now: datetime) -> bool:
     """Return whether an account may urge the case now; `follows` is true for its reporter too."""
-    return follows and is_overdue(case, wait, now) and account not in case.list_urgers_on_day(now)
+    return follows and is_overdue(case, wait, now) and account not in case.work.list_urgers_on_day(now)
 
 
 def urge(
@@ -53,13 +55,13 @@ def urge(
     case, account = joined.case, require_account_id(principal)
     related = add_timing(Related(caller_follows=joined.entry_of(account) is not None), case, wait, now)
     actor = authorize_actor(case, Step.URGE, principal, command.expected_version, now=now, related=related)
-    row, earlier = check_step(case, Step.URGE, actor, related=related), case.list_urgers_on_day(now)
+    row, earlier = check_step(case, Step.URGE, actor, related=related), case.work.list_urgers_on_day(now)
     waits_for = get_deadline(case, wait).waits_for
-    departments = {} if waits_for else {"lead": case.lead, "co_handlers": case.co_handlers}
+    departments = {} if waits_for else {"lead": case.work.lead, "co_handlers": case.work.co_handlers}
     return advance(
         case,
         row,
         actor,
-        changes={"urging": Urging(times=case.times_urged + 1, at=now, by=(*earlier, account))},
+        changes={"urging": Urging(times=case.work.times_urged + 1, at=now, by=(*earlier, account))},
         event_fields={"role": actor.by, "first_today": not earlier, "waits_for": waits_for, **departments},
     )

@@ -109,7 +109,7 @@ def find_main_id(connection: Connection, case: Case) -> UUID | None:
 
 def load_redirect_due_times(connection: Connection, cases: Iterable[Case]) -> dict[UUID, datetime]:
     """Return the dispatcher's due time for each of the cases whose order is returned or recalled."""
-    ids = [case.case_id for case in cases if case.returned]
+    ids = [case.case_id for case in cases if case.work.returned]
     waits = WaitStore.find(connection, ids) if ids else {}
     return {case_id: wait.due_at for case_id, wait in waits.items() if wait is not None}
 
@@ -160,7 +160,7 @@ def count_open_by_state(connection: Connection) -> list[tuple[str, str, int]]:
 
 def is_responsible_for(connection: Connection, department: str | None, case: Case) -> bool:
     """Return whether a department is the usual lead of a case's category."""
-    found = CategoryStore.find(connection, [case.category or ""]).values()
+    found = CategoryStore.find(connection, [case.classification.category or ""]).values()
     return any(each.department == department and is_category_of(case, each) for each in found)
 
 

@@ -36,7 +36,8 @@ _JOINED = """
 SELECT master_id, grid, reporter_id, case_id FROM cases
 WHERE master_id = ANY(%(incidents)s) AND grid = ANY(%(grids)s) AND reported_by = 'resident'
 """
-_SAID = attrgetter("master_id", "text", "address", "building", "household")
+_SAID = attrgetter("master_id", "report.text", "place.address", "place.building", "place.household")
+_MATTER = attrgetter("place.address", "place.household", "confidential", "accusation")
 _Key = tuple[UUID, str]
 
 
@@ -65,12 +66,12 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
     A danger is never joined to an earlier case. Neither is a report that staff enter for somebody, because
     staff could then find out what that person has reported by guessing the text.
     """
-    is_own = new.reported_by in {By.RESIDENT, By.GRID_WORKER} and uow.principal.window_reports is None
-    if not is_own or new.anonymous or new.danger.is_active or command.separate is True:
+    is_own = new.report.reported_by in {By.RESIDENT, By.GRID_WORKER} and uow.principal.window_reports is None
+    if not is_own or new.report.anonymous or new.danger.is_active or command.separate is True:
         return None
-    store, key = uow.store(SameWords), _hash_report(new.grid, new.text)
+    store, key = uow.store(SameWords), _hash_report(new.place.grid, new.report.text)
     known = store.get(key) or ()
-    for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.reporter_id):
+    for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.report.reporter_id):
         if case is None or case.state not in _JOINABLE or not _is_same_matter(new, case):
             continue
         held = {each.sha256 for each in case.documents}
@@ -80,7 +81,7 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
         if _can_take(case, files):
             addition = AddEvidence(command_id=command.command_id, case_id=case.case_id, evidence=files)
             return add_evidence(case, addition, uow.principal, now=uow.now)
-    store.put(key, ((new.reporter_id, new.case_id), *known))
+    store.put(key, ((new.report.reporter_id, new.case_id), *known))
     return None
 
 
@@ -89,16 +90,22 @@ def _hash_report(grid: str, text: str) -> str:
 
 
 def _is_same_matter(new: Case, case: Case) -> bool:
-    is_near = new.point is None or (
-        case.point is not None and measure_distance_m(new.point, case.point) <= SAME_SPOT_M
+    is_near = new.place.point is None or (
+        case.place.point is not None and measure_distance_m(new.place.point, case.place.point) <= SAME_SPOT_M
     )
-    is_alike = all(
-        getattr(new, name) == getattr(case, name)
-        for name in ("address", "household", "confidential", "accusation")
-    )
+    is_alike = _MATTER(new) == _MATTER(case)
     # A grid worker may describe the private matters of two households in the same words.
-    is_one = case.reported_by is By.RESIDENT or PROCEDURES[case.procedure].public or bool(case.household)
-    return is_near and is_alike and is_one and new.category in {None, case.category}
+    is_one = (
+        case.report.reported_by is By.RESIDENT
+        or PROCEDURES[case.procedure].public
+        or bool(case.place.household)
+    )
+    return (
+        is_near
+        and is_alike
+        and is_one
+        and new.classification.category in {None, case.classification.category}
+    )
 
 
 def _can_take(case: Case, files: tuple[Evidence, ...]) -> bool:
@@ -108,9 +115,11 @@ def _can_take(case: Case, files: tuple[Evidence, ...]) -> bool:
     added either, because a grid worker uses the same text for different matters, such as every heap of
     rubbish.
     """
-    is_illustration = bool(case.text) and all(each.kind is not MediaKind.SOUND for each in files)
+    is_illustration = bool(case.report.text) and all(each.kind is not MediaKind.SOUND for each in files)
     return (
-        is_illustration and case.reported_by is By.RESIDENT and len(case.documents) + len(files) <= MAX_FILES
+        is_illustration
+        and case.report.reported_by is By.RESIDENT
+        and len(case.documents) + len(files) <= MAX_FILES
     )
 
 
@@ -136,13 +145,13 @@ def list_joined_keys(command: ReportCase) -> list[_Key]:
 
 def find_repeated_report(new: Case, uow: UnitOfWork) -> Outcome | None:
     """Return the resident's earlier report in the incident, if a new, unsaved report repeats it exactly."""
-    is_own = new.reported_by is By.RESIDENT and uow.principal.window_reports is None
-    if new.incident_id is None or not is_own or new.anonymous or new.documents:
+    is_own = new.report.reported_by is By.RESIDENT and uow.principal.window_reports is None
+    if new.incident_id is None or not is_own or new.report.anonymous or new.documents:
         return None
-    store, key = uow.store(JoinedReports), (new.incident_id, new.grid)
+    store, key = uow.store(JoinedReports), (new.incident_id, new.place.grid)
     known = store.get(key) or ()
-    for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.reporter_id):
+    for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.report.reporter_id):
         if case is not None and _SAID(case) == _SAID(new):
             return Outcome(case, (), ())
-    store.put(key, ((new.reporter_id, new.case_id), *known))
+    store.put(key, ((new.report.reporter_id, new.case_id), *known))
     return None

@@ -13,7 +13,7 @@ from chassis.data.store import Change, Store
 from chassis.data.table_store import TableJournal, TableStore
 from services.intake.case.lifecycle.advancing import Entry
 from services.intake.case.lifecycle.time_limits import Wait
-from services.intake.case.model.case import Case
+from services.intake.case.model.case import PARTS, PATHS, Case, copy_fields
 from services.intake.case.model.danger import DANGER_FIELDS
 from services.intake.case.model.seal import Seal
 from services.intake.case.model.tables import cases, numbers, salts, seals, supporters, timeline, waits, words
@@ -72,20 +72,21 @@ _REINDEX = (
 class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
     """Loads, locks and saves the cases of one unit of work."""
 
-    paths: ClassVar = {column: f"danger.{field}" for column, field in DANGER_FIELDS.items()}
+    paths: ClassVar = PATHS
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> Case:
-        """Convert a row to a case, whose point and danger are stored in several columns."""
+        """Convert a row to a case, each of whose parts takes the columns that it names."""
         point = row if row["longitude_deg"] or row["latitude_deg"] else None
         danger = {field: row[column] for column, field in DANGER_FIELDS.items()}
-        return msgspec.convert({**row, "point": point, "danger": danger}, Case)
+        flat = {**row, "point": point, "danger": danger}
+        return msgspec.convert(flat | dict.fromkeys(PARTS, flat), Case)
 
     def save_many(self, changes: list[Change[UUID, Case]]) -> None:
         """Write cases, and their search index where the indexed texts have changed."""
         super().save_many(changes)
         index_rows = [
-            {"case_id": each.key, "reported_at": each.new.reported_at}
+            {"case_id": each.key, "reported_at": each.new.report.reported_at}
             | msgspec.structs.asdict(_build_index_entry(each.new))
             for each in changes
             if each.old is None or not _has_same_index_entry(each.old, each.new)
@@ -114,16 +115,20 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         return self.lock_where(_NOT_LOCKED, {"ids": ids})
 
 
-def _collect_indexed_fields(case: Case) -> terms.IndexedFields:
+def collect_indexed_fields(case: Case) -> terms.IndexedFields:
     """Return what is indexed: the text, with those transcripts that have the same readers."""
-    fields = terms.indexed_fields(case)
+    fields = terms.IndexedFields(**copy_fields(case, terms.IndexedFields._fields))
     held = case.privacy.held.files if case.privacy.held else ()
     spoken = [each.transcript for each in case.documents if each.transcript and each.media_id not in held]
-    return fields._replace(text="\n".join((case.text, *spoken))) if spoken and not case.has_papers else fields
+    return (
+        fields._replace(text="\n".join((case.report.text, *spoken)))
+        if spoken and not case.has_papers
+        else fields
+    )
 
 
 def _build_index_entry(case: Case) -> terms.IndexEntry:
-    found = terms.index_entry(_collect_indexed_fields(case))
+    found = terms.index_entry(collect_indexed_fields(case))
     if not case.confidential:
         return found
     return terms.mark_confidential(found, "" if case.redaction is None else case.redaction.text)
@@ -132,7 +137,7 @@ def _build_index_entry(case: Case) -> terms.IndexEntry:
 def _has_same_index_entry(old: Case, new: Case) -> bool:
     disclosed_alike = (old.confidential, old.redaction) == (new.confidential, new.redaction)
     return disclosed_alike and terms.has_same_index_entry(
-        _collect_indexed_fields(old), _collect_indexed_fields(new)
+        collect_indexed_fields(old), collect_indexed_fields(new)
     )
 
 

@@ -34,7 +34,7 @@ from services.intake.case.store.used_photos import note_photos
 from services.intake.reference.repository import DepartmentStore, find_category, find_district_code, find_grid
 from services.intake.reference.values import Category, Grid
 
-_WAITING = attrgetter("state", "returned", "waits_until", "awaits_window")
+_WAITING = attrgetter("state", "work.returned", "waits_until", "awaits_window")
 
 
 def load_for_command(uow: UnitOfWork, case_id: UUID) -> Case:
@@ -65,10 +65,10 @@ def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
 
 def get_current_grid(uow: UnitOfWork, case: Case) -> Grid:
     """Return the grid in which a case lies, even if that is no longer in force."""
-    if (grid := find_grid(uow, case.grid)) is not None:
+    if (grid := find_grid(uow, case.place.grid)) is not None:
         return grid
     district = find_district_code(uow.connection) or case.number.partition("-")[0]
-    return Grid(code=case.grid, community=case.community, district=district)
+    return Grid(code=case.place.grid, community=case.place.community, district=district)
 
 
 def take_case_number(uow: UnitOfWork, district: str) -> str:
@@ -109,7 +109,7 @@ def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
     done, pending = {case.case_id}, [case]
     while pending:
         source = pending.pop()
-        is_new = source is case and before.lead is None
+        is_new = source is case and before.work.lead is None
         households = () if is_new else uow.store(SeparatedStore).get(source.case_id) or ()
         for other in filter(
             None, (store.get(each) for each in (*source.split_with, *households) if each not in done)
@@ -170,5 +170,5 @@ def _update_time_limit(case: Case, before: Case | None, uow: UnitOfWork) -> None
 
 def find_own_category(uow: UnitOfWork, case: Case) -> Category | None:
     """Return a case's category if it is in force, so that a rule may route the case by it."""
-    category = find_category(uow, case.category)
+    category = find_category(uow, case.classification.category)
     return category if is_category_of(case, category) else None

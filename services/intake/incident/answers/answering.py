@@ -180,9 +180,13 @@ def _dispatch(case: Case, main: Case, uow: UnitOfWork) -> None:
         return
     if is_by_guest(case, uow):
         return
-    category = remits.find_category_for(case, main.category or "", uow)
-    if not is_category_of(main, category) or main.lead is None or find_unknown_departments(uow, [main.lead]):
+    category = remits.find_category_for(case, main.classification.category or "", uow)
+    if (
+        not is_category_of(main, category)
+        or main.work.lead is None
+        or find_unknown_departments(uow, [main.work.lead])
+    ):
         return
     # A local body's remit may not cover this home.
-    lead = None if remits.is_local(main.lead, uow) else main.lead
+    lead = None if remits.is_local(main.work.lead, uow) else main.work.lead
     save(classify_by_rule(case, category, lead=lead, due_on=find_due_day(main, uow), now=uow.now), uow)

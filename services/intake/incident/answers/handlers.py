@@ -96,7 +96,7 @@ def share_result(command: ShareResult, uow: UnitOfWork) -> CaseReceipt:
     text = validation.clean_text(command.text, "text")
     guards.check_length(text)
     result = SharedResult(text=mask_numbers(text), at=uow.now, actor=uow.principal.account)
-    uow.store(SharedResults).put((main.case_id, main.cycle), result)
+    uow.store(SharedResults).put((main.case_id, main.work.cycle), result)
     return main.receipt()
 
 

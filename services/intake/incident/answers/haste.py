@@ -19,20 +19,20 @@ _SHORTEST = timedelta(hours=4)
 def find_due_day(main: Case, uow: UnitOfWork) -> date | None:
     """Return the day on which a case that has left `main` is due; None if its usual limit applies."""
     incident = find_target(uow.connection, main.case_id) if main.is_incident else None
-    if incident is None or incident.supply in {None, Supply.NONE} or main.due_at is None:
+    if incident is None or incident.supply in {None, Supply.NONE} or main.work.due_at is None:
         return None
     # Only dispatch knows the category's limit, but the main case's first order shows it. Reworks have less.
     first = [each for each in uow.store(Timeline).timeline_of(main) if each.cycle <= 1]
     times = [datetime.fromisoformat(each.detail["due_at"]) for each in first if "due_at" in each.detail]
     ordered = next(each for each in first if each.cycle == 1)
     return choose_due_day(
-        uow.now, (times[-1] if times else main.due_at) - ordered.at, uow.store(WorkingYears).calendar
+        uow.now, (times[-1] if times else main.work.due_at) - ordered.at, uow.store(WorkingYears).calendar
     )
 
 
 def find_promised_day(cases: Iterable[Case], now: datetime, calendar: Calendar) -> date | None:
     """Return the first day at whose closing time one of the cases is due, if that is still to come."""
-    times = (each.due_at for each in cases if each.due_at and each.due_at > now)
+    times = (each.work.due_at for each in cases if each.work.due_at and each.work.due_at > now)
     days = (to_local_day(at) for at in times if at == compute_end_of_day(to_local_day(at), calendar).at)
     return min(days, default=None)
 

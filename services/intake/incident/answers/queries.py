@@ -76,7 +76,11 @@ def get_outcome(database: Database, principal: Principal, query: GetOutcome) -> 
     if main.is_private_matter:
         return outcome
     return replace(
-        outcome, result=finish.result, category=main.category, meaning=main.meaning, department=main.lead
+        outcome,
+        result=finish.result,
+        category=main.classification.category,
+        meaning=main.meaning,
+        department=main.work.lead,
     )
 
 
@@ -97,9 +101,11 @@ def get_outcome_caller(database: Database, principal: Principal, query: GetOutco
         raise Forbidden
     with database.reading() as connection:
         case = load_visible(connection, principal, query.case_id).case
-    if case.reporter_id is None or not steps.has_caller(case):
+    if case.report.reporter_id is None or not steps.has_caller(case):
         raise ReporterUnknown
-    return ReporterToCall(account_id=case.reporter_id, number=case.number, confidential=case.confidential)
+    return ReporterToCall(
+        account_id=case.report.reporter_id, number=case.number, confidential=case.confidential
+    )
 
 
 def list_call_backs(database: Database, principal: Principal, query: ListCallBacks) -> CallersToAsk:
@@ -140,7 +146,7 @@ def _build_caller_view(
     return CallerToAsk(
         case_id=case.case_id,
         number=case.number,
-        grid=case.grid,
+        grid=case.place.grid,
         address=shown.address or "",
         excerpt=shown.excerpt or "",
         has_caller=steps.has_caller(case),

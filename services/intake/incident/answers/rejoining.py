@@ -17,11 +17,15 @@ def rejoin(case: Case, main: Case, uow: UnitOfWork) -> Outcome | None:
     """
     timeline = uow.store(Timeline).timeline_of(case)
     *_, left = (each for each in timeline if each.step is Step.UNMERGE)
-    if left.detail["reason"] != STILL_AFFECTED or case.lead not in {None, main.lead}:
+    if left.detail["reason"] != STILL_AFFECTED or case.work.lead not in {None, main.work.lead}:
         return None
     former = find_target(uow.connection, main.case_id) if main.is_incident else None
     for incident in uow.store(OpenIncidents).all():
-        is_same = incident.is_like(former) if former else incident.is_about(main.category, main.meaning)
+        is_same = (
+            incident.is_like(former)
+            if former
+            else incident.is_about(main.classification.category, main.meaning)
+        )
         if is_same and find_incident_to_join(case, timeline, uow=uow, chosen=incident.incident_id):
             return attach(case, incident, Actor(By.RULE, uow.now))
     return None

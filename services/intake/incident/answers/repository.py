@@ -147,7 +147,7 @@ def list_objections(connection: Connection, incident_id: UUID) -> list[Case]:
 
 def load_shared_result(connection: Connection, main: Case) -> str:
     """Return the result that was written for the reports merged into a case, if any."""
-    key = (main.case_id, main.cycle)
+    key = (main.case_id, main.work.cycle)
     found = SharedResults.find(connection, [key]).get(key)
     return "" if found is None else found.text
 
@@ -160,7 +160,9 @@ def find_finish(connection: Connection, case: Case) -> Finish | None:
         return None if ending.at is None else Finish(main, INCIDENT_CYCLE, ending.at, ending.result or "")
     if main.state not in FINISHED:
         return None
-    return Finish(main, main.cycle, main.closed_at or main.state_since, load_shared_result(connection, main))
+    return Finish(
+        main, main.work.cycle, main.ending.closed_at or main.state_since, load_shared_result(connection, main)
+    )
 
 
 def find_resumed_incident(connection: Connection, case: Case) -> Case | None:

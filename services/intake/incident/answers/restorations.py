@@ -1,4 +1,4 @@
-"""When an incident was over at the place of a report. `services.intake.incident` writes these facts."""
+"""When an incident was over at the place of a report."""
 
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -88,6 +88,10 @@ _ENDING = sa.select(
 
 def find_ending(connection: Connection, incident_id: UUID, report: Case) -> Ending | None:
     """Return how an incident has ended for a report; None for an unknown incident."""
-    params = {"id": incident_id, "building": report.building and report.building.code, "grid": report.grid}
+    params = {
+        "id": incident_id,
+        "building": report.place.building and report.place.building.code,
+        "grid": report.place.grid,
+    }
     row = connection.execute(_ENDING, params).first()
     return None if row is None else Ending(*row)

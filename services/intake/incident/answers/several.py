@@ -15,7 +15,7 @@ _FLAT_DIGITS = 3
 
 def get_place(case: Case) -> str:
     """Return the code of a report's building, or of its grid if it names none."""
-    return case.building.code if case.building else case.grid
+    return case.place.building.code if case.place.building else case.place.grid
 
 
 def are_several(reports: Iterable[Case]) -> bool:
@@ -33,8 +33,8 @@ def _compare(one: Case, other: Case) -> Iterator[bool]:
     """Yield, for each fact that both reports have, whether it is the same."""
     if (resident := _get_resident(one)) and (second := _get_resident(other)):
         yield resident == second
-    if one.household and other.household:
-        yield one.household == other.household
+    if one.place.household and other.place.household:
+        yield one.place.household == other.place.household
     elif (flat := _read_flat(one)) and (next_flat := _read_flat(other)):
         # 101 may be short for 1单元101.
         yield all(a == b for a, b in zip(reversed(flat), reversed(next_flat), strict=False))
@@ -42,12 +42,18 @@ def _compare(one: Case, other: Case) -> Iterator[bool]:
 
 def _get_resident(case: Case) -> UUID | None:
     """Return the resident or caller who reported. Staff report for many homes, so they tell nothing."""
-    is_resident = case.reported_by is By.RESIDENT or (case.is_relayed and not case.interests.reporter_roles)
-    return case.reporter_id if is_resident else None
+    is_resident = case.report.reported_by is By.RESIDENT or (
+        case.report.is_relayed and not case.interests.reporter_roles
+    )
+    return case.report.reporter_id if is_resident else None
 
 
 def _read_flat(case: Case) -> list[str]:
     """Return the numbers of an address that ends in the number of a flat, without that of its building."""
-    address = case.address.replace(case.building.name.zh, "") if case.building else case.address
+    address = (
+        case.place.address.replace(case.place.building.name.zh, "")
+        if case.place.building
+        else case.place.address
+    )
     numbers = _NUMBERS.findall(fold_text(address))
     return numbers if numbers and len(numbers[-1]) >= _FLAT_DIGITS else []

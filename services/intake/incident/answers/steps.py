@@ -39,8 +39,8 @@ class Finish(NamedTuple):
 
 def has_caller(case: Case) -> bool:
     """Return whether staff entered the report for a caller who is known, and has not died or left."""
-    return case.is_relayed and not (
-        case.anonymous or case.interests.reporter_roles or is_reporter_absent(case)
+    return case.report.is_relayed and not (
+        case.report.anonymous or case.interests.reporter_roles or is_reporter_absent(case)
     )
 
 
@@ -52,13 +52,13 @@ def authorize_answer(case: Case, main: Case, principal: Principal, *, fixed: boo
     """
     if (disclosure := find_disclosure(principal, case)) is None:
         raise NotFound
-    is_own = case.is_reported_by(principal.account) and not (case.is_relayed and principal.has(*STAFF))
+    is_own = case.is_reported_by(principal.account) and not (case.report.is_relayed and principal.has(*STAFF))
     by = By.REPORTER if is_own else next(filter(principal.has, _ASKERS), None)
     if by is None or disclosure.access is not Access.ORIGINAL:
         raise Forbidden
     if fixed is False:
         return by
-    if not (fixed if is_own else case.is_relayed and by is not By.INSPECTOR):
+    if not (fixed if is_own else case.report.is_relayed and by is not By.INSPECTOR):
         raise Forbidden
     if principal.account in main.workers:
         raise OwnMatter
@@ -69,8 +69,8 @@ def may_share(main: Case, principal: Principal) -> bool:
     """Return whether the caller may write the result for the reports that are merged into a case."""
     if main.is_incident or main.is_private_matter or main.state not in {State.ANSWERED, *FINISHED}:
         return False
-    is_verifier = principal.has(Role.GRID_WORKER) and main.grid in principal.grids
-    is_lead = main.lead is not None and principal.department_at(main.community) == main.lead
+    is_verifier = principal.has(Role.GRID_WORKER) and main.place.grid in principal.grids
+    is_lead = main.work.lead is not None and principal.department_at(main.place.community) == main.work.lead
     return is_verifier or is_lead or principal.has(*CENTRE)
 
 

@@ -29,15 +29,17 @@ def match_incident(
     """Return the incident that a report joins: the `chosen` one, or else the only one that it is about."""
     covering = [each for each in incidents if each.covers(case)]
     # Words of need raise a help request once they have joined, which calls a dispatcher and the grid worker.
-    is_unread = case.danger.resembles and not mentions_need(case.text)
+    is_unread = case.danger.resembles and not mentions_need(case.report.text)
     needs_person = case.danger.is_active or is_unread or case.may_accuse_unread or must_stay_separate(case)
     if not covering or case.state not in UNRESOLVED or needs_person:
         return None
     found = [each for each in covering if each.incident_id == chosen]
     if not found and not needs_manual_merge(case, timeline):
-        subject = find_subject(case.typed_text, case.category, case.traits.meaning, suggester)
+        subject = find_subject(
+            case.report.typed_text, case.classification.category, case.traits.meaning, suggester
+        )
         found = [each for each in covering if subject.fits(each) and case.case_id not in each.excluded]
-    return found[0] if len(found) == 1 and not suggester.suspects_wrongdoing(case.typed_text) else None
+    return found[0] if len(found) == 1 and not suggester.suspects_wrongdoing(case.report.typed_text) else None
 
 
 def needs_manual_merge(case: Case, timeline: Sequence[Entry]) -> bool:
@@ -46,4 +48,4 @@ def needs_manual_merge(case: Case, timeline: Sequence[Entry]) -> bool:
         each.step is Step.UNMERGE or "separate" in each.detail or "place_in_doubt" in each.detail
         for each in timeline
     )
-    return is_marked or case.cycle > 1 or case.reported_by in {By.GOVERNANCE, By.SYSTEM}
+    return is_marked or case.work.cycle > 1 or case.report.reported_by in {By.GOVERNANCE, By.SYSTEM}

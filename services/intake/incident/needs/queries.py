@@ -81,10 +81,10 @@ def _decide_disclosure(request: HelpRequest, case: Case, principal: Principal) -
 def _build_view(request: HelpRequest, shown: Case, principal: Principal) -> HelpRequestView:
     return HelpRequestView(
         case_id=request.case_id,
-        grid=shown.grid,
-        building=shown.building.code if shown.building else None,
-        address=shown.address,
-        text="\n".join(filter(None, (shown.text, *shown.later_words))),
+        grid=shown.place.grid,
+        building=shown.place.building.code if shown.place.building else None,
+        address=shown.place.address,
+        text="\n".join(filter(None, (shown.report.text, *shown.report.later_words))),
         said_yes=request.said_yes,
         is_on_roll_call=request.is_on_roll_call,
         raised_at=request.raised_at,

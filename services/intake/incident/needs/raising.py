@@ -25,12 +25,12 @@ def note_need(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     if case.master_id is None:
         return
     if before is None:
-        if mentions_need(case.typed_text):
+        if mentions_need(case.report.typed_text):
             raise_request(case, uow)
     elif before.master_id != case.master_id:
         if incident_id := _find_incident(case, uow):
             _note_joined(case, incident_id, uow)
-    elif added := case.additions[len(before.additions) :]:
+    elif added := case.report.additions[len(before.report.additions) :]:
         if not mentions_need(*(each.text for each in added)):
             _reopen(case, uow)
         elif _find_incident(case, uow):
@@ -50,7 +50,9 @@ def raise_request(case: Case, uow: UnitOfWork, *, said_yes: bool = False, chosen
     """
     store, joined = uow.store(HelpRequests), _find_incident(case, uow)
     known = store.get(case.case_id) or HelpRequest(case_id=case.case_id, raised_at=uow.now)
-    building = case.building.code if joined and case.building and not case.is_private_matter else None
+    building = (
+        case.place.building.code if joined and case.place.building and not case.is_private_matter else None
+    )
     calls = known.due_at is None and _claim_call(uow)
     request = replace(
         _make_due(known, uow),
@@ -65,7 +67,9 @@ def raise_request(case: Case, uow: UnitOfWork, *, said_yes: bool = False, chosen
             case_id=case.case_id,
             incident_id=joined,
             building=building,
-            door_id=derive_door_id(case.case_id, case.household) if building and case.household else None,
+            door_id=derive_door_id(case.case_id, case.place.household)
+            if building and case.place.household
+            else None,
             calls_dispatchers=calls,
             at=uow.now,
         )
@@ -77,10 +81,10 @@ def _note_joined(case: Case, incident_id: UUID, uow: UnitOfWork) -> None:
     """Read a report that has just joined, and those that were merged into it before."""
     known = uow.store(HelpRequests).get(case.case_id)
     if known is None:
-        is_new = mentions_need(case.typed_text, *case.later_words)
+        is_new = mentions_need(case.report.typed_text, *case.report.later_words)
     else:
         # What the home said while its report was apart, such as why it is not fixed, has not been read.
-        unread = [each.text for each in case.additions if each.at > known.raised_at]
+        unread = [each.text for each in case.report.additions if each.at > known.raised_at]
         is_new = not (known.is_on_roll_call and known.incident_id == incident_id) or mentions_need(*unread)
         if unread and not is_new:
             _reopen(case, uow)
@@ -94,7 +98,7 @@ def _note_joined(case: Case, incident_id: UUID, uow: UnitOfWork) -> None:
 def _reopen(case: Case, uow: UnitOfWork) -> None:
     """Show the dispatchers whatever a home that needs help says next, such as that nobody has come."""
     store = uow.store(HelpRequests)
-    if case.additions[-1].role != By.DISPATCHER and (known := store.get(case.case_id)):
+    if case.report.additions[-1].role != By.DISPATCHER and (known := store.get(case.case_id)):
         store.put(case.case_id, _make_due(known, uow))
 
 

@@ -171,7 +171,9 @@ def _decide_disclosure(case: Case, principal: Principal, main: Case | None = Non
     Only the centre gets a link to a danger to a person.
     """
     # A report that has joined by its words has no category, and is read as on the main case's own page.
-    is_only_unclassified = case.category is None and case.master_id is not None and not case.confidential
+    is_only_unclassified = (
+        case.classification.category is None and case.master_id is not None and not case.confidential
+    )
     if main is None or (case.restriction.is_private and not is_only_unclassified):
         found = find_disclosure(principal, case) or find_department_disclosure(principal, case)
     else:
@@ -184,11 +186,11 @@ def _decide_disclosure(case: Case, principal: Principal, main: Case | None = Non
 def _build_case_view(case: Case, disclosure: Disclosure, *, with_words: bool) -> IncidentCase:
     """Return a case's progress, with as much of its place and text as the disclosure allows."""
     shown, excerpt = hide_unreadable(case, disclosure), build_excerpt(case, disclosure)
-    building = shown.building.code if shown.building and disclosure.exactly else None
+    building = shown.place.building.code if shown.place.building and disclosure.exactly else None
     view = replace(
         _build_progress_view(shown), building=building, address=excerpt.address, excerpt=excerpt.excerpt
     )
-    return replace(view, text=shown.text, additions=shown.additions) if with_words else view
+    return replace(view, text=shown.report.text, additions=shown.report.additions) if with_words else view
 
 
 def _build_progress_view(case: Case) -> IncidentCase:
@@ -196,12 +198,12 @@ def _build_progress_view(case: Case) -> IncidentCase:
         case_id=case.case_id,
         number=case.number,
         state=case.state,
-        reported_at=case.reported_at,
-        grid=case.grid,
-        category=case.category,
+        reported_at=case.report.reported_at,
+        grid=case.place.grid,
+        category=case.classification.category,
         meaning=case.meaning,
-        lead=case.lead,
-        due_at=case.due_at if case.state in UNRESOLVED else None,
+        lead=case.work.lead,
+        due_at=case.work.due_at if case.state in UNRESOLVED else None,
         danger_status=case.danger.status,
         certain=case.certain if case.danger.is_active else UNSET,
         confidential=case.confidential,

@@ -56,7 +56,7 @@ def set_affected(
     saved = replace(
         restoring.divide(incident, area, affected, now=uow.now),
         latest=update,
-        cycle=main.cycle,
+        cycle=main.work.cycle,
         resumed_at=uow.now if is_resumed else incident.resumed_at,
     )
     move_to_affected(saved, uow)
@@ -85,7 +85,7 @@ def move_to_affected(incident: Incident, uow: UnitOfWork) -> None:
     """Keep the main case in a grid that is still cut off, because that grid's worker checks the result."""
     main = uow.store(CaseStore).get(incident.incident_id)
     codes = incident.progress.affected_grids if incident.progress else incident.grids
-    if main is None or main.state not in STILL_OPEN or main.grid in codes:
+    if main is None or main.state not in STILL_OPEN or main.place.grid in codes:
         return
     if grid := next((each for each in list_grids(uow) if each.code in codes), None):
         save(move(main, grid, now=uow.now), uow)
@@ -100,10 +100,10 @@ def resume(incident: Incident, places: Sequence[str], cause: str, uow: UnitOfWor
 
 def follow_rework(incident: Incident, main: Case | None, uow: UnitOfWork) -> Incident:
     """Resume an incident if its main case has failed a check or was reopened, and return the incident."""
-    if main is None or main.state not in UNRESOLVED or main.cycle <= incident.cycle:
+    if main is None or main.state not in UNRESOLVED or main.work.cycle <= incident.cycle:
         return incident
     keep_late_answer(main, uow)
-    first = next(each for each in uow.store(Timeline).timeline_of(main) if each.cycle == main.cycle)
+    first = next(each for each in uow.store(Timeline).timeline_of(main) if each.cycle == main.work.cycle)
     return resume(incident, first.detail.get("still_affected", "").split(), _REWORKED, uow)
 
 
@@ -119,7 +119,7 @@ def order_rest(incident: Incident, uow: UnitOfWork) -> bool:
         return False
     if datetime.fromisoformat(done.detail["answered_at"]) > incident.progress.at:
         return False
-    ordered = replace(incident, cycle=_order_again(main, uow).cycle)
+    ordered = replace(incident, cycle=_order_again(main, uow).work.cycle)
     save_with_log_entry(
         ordered, IncidentLogKind.UPDATE, uow, role=SYSTEM, text=_UNFINISHED, estimate=incident.estimate
     )

@@ -225,7 +225,9 @@ def _authorize_update(incident: Incident, main: Case | None, uow: UnitOfWork) ->
     if uow.principal.has(Role.DISPATCHER):
         return Role.DISPATCHER, None
     lead, community = (
-        (main.lead, main.community) if main else (incident.lead, min(incident.communities, default=None))
+        (main.work.lead, main.place.community)
+        if main
+        else (incident.lead, min(incident.communities, default=None))
     )
     if lead is None or uow.principal.department_at(community) != lead:
         raise Forbidden

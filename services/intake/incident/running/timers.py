@@ -67,9 +67,9 @@ def _find_due_step(incident: Incident, main: Case | None, now: datetime) -> _Ste
     """Return the step that is due for an incident, if any."""
     if main is None:
         return _begin if incident.state is IncidentState.PLANNED and incident.starts_at <= now else None
-    if main.closed_at is not None:
+    if main.ending.closed_at is not None:
         return _end
-    lead, category = main.lead or incident.lead, main.category or incident.category
+    lead, category = main.work.lead or incident.lead, main.classification.category or incident.category
     if lead != incident.lead or not incident.is_about(category, main.traits.meaning):
         return partial(_copy_from_main_case, lead=lead, category=category, meaning=main.traits.meaning)
     return None

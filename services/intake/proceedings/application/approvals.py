@@ -28,9 +28,11 @@ def get_approval(case: Case) -> Approval | None:
     if is_secret(case):
         return None
     application, decision = get_application(case), get_decision(case)
-    if not (application and decision and case.reporter_id) or decision.finding is not Finding.APPROVED:
+    if not (application and decision and case.report.reporter_id) or decision.finding is not Finding.APPROVED:
         return None
-    return Approval(person_id=case.reporter_id, code=application.item.code, department=decision.department)
+    return Approval(
+        person_id=case.report.reporter_id, code=application.item.code, department=decision.department
+    )
 
 
 def note_approval(case: Case, before: Case | None, uow: UnitOfWork) -> None:

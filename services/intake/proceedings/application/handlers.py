@@ -76,7 +76,11 @@ def _check_not_repeated(command: TakeApplication, uow: UnitOfWork) -> None:
             continue
         if case.state in UNRESOLVED:
             raise Invalid("this application is already under way; open it in your records", field="item")
-        if decision and decision.finding is Finding.APPROVED and case.urgency is not Urgency.URGENT:
+        if (
+            decision
+            and decision.finding is Finding.APPROVED
+            and case.classification.urgency is not Urgency.URGENT
+        ):
             raise Invalid(
                 "this service has just been approved for this person; open the decision in your records",
                 field="item",
@@ -162,7 +166,7 @@ def _build_summary(
 ) -> ApplicationSummary:
     """Return an application's progress, with details for its window or if it is wanted `in_full`."""
     to_check = case.state in UNRESOLVED and application.to_check
-    needs_papers = case.state in UNRESOLVED and (bool(application.missing) or case.question_open)
+    needs_papers = case.state in UNRESOLVED and (bool(application.missing) or case.report.question_open)
     progress = ApplicationSummary(
         case_id=case.case_id,
         number=case.number,
@@ -183,7 +187,7 @@ def _build_summary(
         decided_on=decision.on if decision else UNSET,
         elsewhere=not is_own or UNSET,
     )
-    return replace(summary, address=case.address, household=case.household) if is_own else summary
+    return replace(summary, address=case.place.address, household=case.place.household) if is_own else summary
 
 
 _OF_CASE = ((CaseStore, attrgetter("case_id")),)

@@ -59,10 +59,10 @@ def submit(
     applicant = CasePerson(person_id=command.applicant, part=PersonPart.APPLICANT)
     record = CaseProceeding(persons=(applicant,), application=application)
     sent = reported._replace(
-        case=replace(reported.case, proceeding=record, **accounts),
+        case=reported.case.with_changes(proceeding=record, **accounts),
         events=tuple(replace(each, **accounts) for each in reported.events),
     )
-    if sent.case.urgency is not Urgency.URGENT:
+    if sent.case.classification.urgency is not Urgency.URGENT:
         return sent
     destination = steps.Destination(context.category, calendar)
     return chain_step(sent, lambda case: steps.pass_on(case, application, principal, now, destination))

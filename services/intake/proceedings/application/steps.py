@@ -70,7 +70,9 @@ def take(
     context = context._replace(form_of_staff=True)
     reported = reporting.report(build_report(command, item, context, now), principal, context, now=now)
     applicant = CasePerson(person_id=command.applicant, part=PersonPart.APPLICANT)
-    case = replace(reported.case, proceeding=CaseProceeding(persons=(applicant,), application=application))
+    case = reported.case.with_changes(
+        proceeding=CaseProceeding(persons=(applicant,), application=application)
+    )
     destination = Destination(context.category, calendar)
     return chain_step(
         reported._replace(case=case), lambda case: pass_on(case, application, principal, now, destination)
@@ -125,7 +127,7 @@ def supply(
     documents = add_documents(case, evidence, Stage.REPORT)
     if (application, documents) == (before, case.documents):
         raise Invalid("tick the papers that have been brought", field="received")
-    case = set_application(replace(case, documents=documents), application)
+    case = set_application(case.with_changes(documents=documents), application)
     # If the list of missing papers follows as a step of its own, it is not given twice.
     is_listed_next = before.to_check and case.state is State.REPORTED
     text = "。".join(
@@ -177,7 +179,7 @@ def pass_on(
     """Ask for the missing papers, issue the certificate or classify, unless a dispatcher has to act."""
     if case.state is not State.REPORTED or destination.category is None or waits_for_dispatcher(case):
         return Outcome(case, (), ())
-    item, is_urgent = application.item, case.urgency is Urgency.URGENT
+    item, is_urgent = application.item, case.classification.urgency is Urgency.URGENT
     if application.missing and not (is_urgent or has_reporter_died(case)):
         return _notify_missing(case, application, principal, now)
     application = replace(application, accepted_on=to_local_day(now))
@@ -185,7 +187,7 @@ def pass_on(
     if (
         item.certificate_text
         and item.department == COMMUNITY_WORK
-        and case.household
+        and case.place.household
         and not (application.missing or is_reporter_absent(case))
     ):
         return _issue(set_application(case, application), item, principal, now)
@@ -208,7 +210,7 @@ def _notify_missing(case: Case, application: Application, principal: Principal, 
 def _issue(case: Case, item: CatalogueItem, principal: Principal, now: datetime) -> Outcome:
     conclusion = Conclusion(
         finding=Finding.APPROVED,
-        cycle=case.cycle,
+        cycle=case.work.cycle,
         position=case.version + 1,
         on=to_local_day(now),
         department=COMMUNITY_WORK,
@@ -240,7 +242,7 @@ def _describe_missing(application: Application) -> dict[str, str]:
 
 def set_application(case: Case, application: Application) -> Case:
     """Return the case with this application in its record."""
-    return replace(case, proceeding=replace(get_record(case), application=application))
+    return case.with_changes(proceeding=replace(get_record(case), application=application))
 
 
 def _check_implied_step(case: Case, step: Step, principal: Principal, now: datetime) -> tuple[Row, Actor]:

@@ -57,10 +57,10 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
         raise Invalid(f"at most {MAX_REFERENCE_LENGTH} characters", field="reference")
     conclusion = Conclusion(
         finding=command.finding,
-        cycle=case.cycle,
+        cycle=case.work.cycle,
         position=case.version + 1,
         on=to_local_day(case.state_since if copied else actor.now),
-        department=case.lead or "",
+        department=case.work.lead or "",
         reference=reference,
         copied=copied,
     )
@@ -132,7 +132,7 @@ def list_follow_up(case: Case, principal: Principal) -> list[CaseAction]:
 
 def _may_rate(case: Case, principal: Principal) -> bool:
     try:
-        find_role(replace(case, state=State.CHECKED), principal, Step.RECORD_SATISFIED)
+        find_role(case.with_changes(state=State.CHECKED), principal, Step.RECORD_SATISFIED)
     except Refusal:
         return False
-    return not (case.anonymous or is_reporter_absent(case))
+    return not (case.report.anonymous or is_reporter_absent(case))

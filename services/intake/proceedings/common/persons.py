@@ -49,18 +49,18 @@ def list_visible_parties(
         and not case.traits.has(Flag.ENQUIRY)
         and principal.has(Role.CLERK, Role.DEPARTMENT),
     )
-    if case.submitter_id not in {None, case.reporter_id} and is_window(case, principal):
-        everybody = replace(everybody, submitter_id=case.submitter_id)
+    if case.report.submitter_id not in {None, case.report.reporter_id} and is_window(case, principal):
+        everybody = replace(everybody, submitter_id=case.report.submitter_id)
     if principal.has(*CENTRE):
         return everybody
     if principal.has(Role.DEPARTMENT):
         is_kept = is_kept_from_department(
             case, department_name=department_name, is_responsible=is_responsible
         )
-        return nobody if is_kept or case.returned or case.state not in STILL_OPEN else everybody
+        return nobody if is_kept or case.work.returned or case.state not in STILL_OPEN else everybody
     if principal.has(Role.CLERK, Role.COMMITTEE, Role.GRID_WORKER):
-        return replace(everybody, community=case.community)
-    if case.submitter_id is not None and case.is_reported_by(principal.account):
+        return replace(everybody, community=case.place.community)
+    if case.report.submitter_id is not None and case.is_reported_by(principal.account):
         # The name alone, so that somebody who has applied for both parents can tell the two apart.
         return replace(nobody, person_ids=everybody.person_ids)
     return replace(
@@ -73,7 +73,9 @@ def _list_person_ids(case: Case) -> tuple[UUID, ...]:
     if case.procedure is Procedure.APPLICATION:
         # The parties of a former dispute have applied for nothing.
         named = tuple(each for each in named if each.part is PersonPart.APPLICANT)
-    return tuple(dict.fromkeys(each.person_id for each in named)) or tuple(filter(None, [case.reporter_id]))
+    return tuple(dict.fromkeys(each.person_id for each in named)) or tuple(
+        filter(None, [case.report.reporter_id])
+    )
 
 
 def get_case_persons(database: Database, principal: Principal, query: GetCasePersons) -> PersonsOfCase:

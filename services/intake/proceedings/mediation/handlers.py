@@ -46,7 +46,7 @@ def open_mediation(command: OpenMediation, uow: UnitOfWork) -> CaseReceipt:
     """受理调解: record the parties and the mediator; a correction does not call the police again."""
     case = load_for_caller(uow, command.case_id)
     outcome = steps.open_mediation(case, command, uow.principal, now=uow.now)
-    signature = {"department": case.lead, "signed_by": uow.principal.account or UNSET}
+    signature = {"department": case.work.lead, "signed_by": uow.principal.account or UNSET}
     receipt = save(outcome._replace(events=tuple(replace(each, **signature) for each in outcome.events)), uow)
     if command.violence and not get_mediation(case).violence:
         _report_separately(case, uow)

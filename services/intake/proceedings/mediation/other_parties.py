@@ -27,7 +27,7 @@ def list_informed(case: Case) -> tuple[UUID, ...]:
     if is_unsafe or case.confidential or case.audience is not None:
         return ()
     parties = (each.person_id for each in case.proceeding.persons if each.part is PersonPart.PARTY)
-    return tuple(each for each in parties if each != case.reporter_id)
+    return tuple(each for each in parties if each != case.report.reporter_id)
 
 
 def build_record(case: Case, account: UUID | None) -> CaseProceeding | None:
@@ -48,7 +48,7 @@ def mark_danger(step: Outcome) -> Outcome:
     """Return a step whose dispute is marked, so that it stays closed to the other parties."""
     case = step.case
     record = replace(get_record(case), mediation=replace(get_mediation(case), danger=True))
-    return step._replace(case=replace(case, proceeding=record))
+    return step._replace(case=case.with_changes(proceeding=record))
 
 
 def inform(step: Outcome, before: Case | None, *, now: datetime) -> Outcome:
@@ -60,7 +60,7 @@ def inform(step: Outcome, before: Case | None, *, now: datetime) -> Outcome:
     excluded = tuple(each for each in (list_informed(before) if before else ()) if each not in parties)
     if news is None and not excluded:
         return step
-    case = replace(case, emitted=case.emitted + 1)
+    case = case.with_changes(emitted=case.emitted + 1)
     event = build_event(
         CasePartiesInformed, case, now, {"parties": parties, "news": news, "excluded": excluded}
     )

@@ -42,9 +42,9 @@ def check_conclusion(case: Case, command: ConcludeCase) -> None:
     """
     if command.finding not in AGREEMENTS:
         return
-    if get_mediation(case).consents or (case.lead == COMMUNITY_WORK and _can_be_mediated(case)):
+    if get_mediation(case).consents or (case.work.lead == COMMUNITY_WORK and _can_be_mediated(case)):
         check_consent(case, field="finding")
-    elif case.lead == COMMUNITY_WORK and not command.consented:
+    elif case.work.lead == COMMUNITY_WORK and not command.consented:
         raise Invalid(
             "confirm that every party accepted mediation, or choose another outcome", field="consented"
         )

@@ -49,7 +49,7 @@ def record_dispute(
         guards.check_length(terms)
     outcome = _report(command, _grant_recorder_role(principal), context, now=now)
     is_held = context.category is None or waits_for_dispatcher(outcome.case)
-    actor = Actor(outcome.case.reported_by, now, principal.account)
+    actor = Actor(outcome.case.report.reported_by, now, principal.account)
     if terms and not (is_held or command.violence or outcome.case.danger.is_active):
         agreement = ConcludeCase(
             command_id=command.command_id,
@@ -103,7 +103,7 @@ def _report(
         persons=_build_persons(command.parties, PersonPart.PARTY),
         mediation=Mediation(violence=command.violence),
     )
-    return outcome._replace(case=replace(outcome.case, proceeding=record))
+    return outcome._replace(case=outcome.case.with_changes(proceeding=record))
 
 
 def mediate_at_door(case: Case, principal: Principal, *, now: datetime) -> Outcome:
@@ -150,7 +150,7 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
         ),
     )
     detail = {
-        "department": case.lead or "",
+        "department": case.work.lead or "",
         "parties": str(len(parties)),
         "consenting": str(sum(each.agrees for each in command.parties)),
     }
@@ -179,7 +179,7 @@ def _add_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> O
         raise OccurredInFuture
     meetings = (*before.meetings, MediationMeeting(on=command.on, position=case.version + 1))
     mediation = replace(before, meetings=meetings, violence=before.violence or command.violence)
-    detail = {"met_on": command.on.isoformat()} | ({"department": case.lead} if case.lead else {})
+    detail = {"met_on": command.on.isoformat()} | ({"department": case.work.lead} if case.work.lead else {})
     # The reporter may be the aggressor, so an account of violence goes only into the confidential case.
     detail |= {} if command.violence else {"text": text}
     changes = {"proceeding": replace(get_record(case), mediation=mediation)}
@@ -191,7 +191,7 @@ def _add_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> O
 def mark_violence(case: Case) -> Case:
     """Return a dispute whose record says that violence has been reported."""
     mediation = replace(get_mediation(case), violence=True)
-    return replace(case, proceeding=replace(get_record(case), mediation=mediation))
+    return case.with_changes(proceeding=replace(get_record(case), mediation=mediation))
 
 
 def _build_persons(ids: Iterable[UUID], part: PersonPart) -> tuple[CasePerson, ...]:

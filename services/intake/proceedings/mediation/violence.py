@@ -34,8 +34,7 @@ def report(
 
     The new case is confidential and has no reporter, because the dispute's reporter may be the aggressor.
     """
-    source = replace(
-        dispute,
+    source = dispute.with_changes(
         reported_by=By.SYSTEM,
         reporter_id=None,
         reported_at=now,
@@ -44,14 +43,14 @@ def report(
         privacy=replace(dispute.privacy, taken_by=None),
         confidential_by=By.DISPATCHER,
     )
-    text = f"{second.text}\n{dispute.text}".strip()[:MAX_TEXT_LENGTH]
+    text = f"{second.text}\n{dispute.report.text}".strip()[:MAX_TEXT_LENGTH]
     # A sibling would share the dispute's confidentiality, and the parties would notice.
-    case = replace(
-        splitting.build_second_case(source, second._replace(text=text)), split_with=(), accusation=None
+    case = splitting.build_second_case(source, second._replace(text=text)).with_changes(
+        split_with=(), accusation=None
     )
     if category is not None:
         redaction = Redaction(text=FOR_POLICE)
-        case = replace(case, **copy_category(category), redaction=redaction)
+        case = case.with_changes(**copy_category(category), redaction=redaction)
     reported = splitting.record_second(
         alarms.flag_report(case, found, now=now), dispute, second.grid, (), now=now
     )

@@ -85,9 +85,9 @@ def list_open_petitions(database: Database, principal: Principal, _query: ListOp
         OpenPetition(
             case_id=each.case_id,
             number=each.number,
-            excerpt=each.text[:EXCERPT_CHARACTERS],
+            excerpt=each.report.text[:EXCERPT_CHARACTERS],
             backlog=each.traits.has(Flag.BACKLOG),
-            lead=each.lead,
+            lead=each.work.lead,
             due_on=rules.get_next_due_day(each),
             petition=get_petition(each),
         )

@@ -30,7 +30,7 @@ def get_visible_part(case: Case, principal: Principal) -> Petition | None:
 
 def compute_notice_day(case: Case) -> date:
     """Return the last day for the notice of acceptance."""
-    return to_local_day(case.reported_at) + NOTICE_WITHIN
+    return to_local_day(case.report.reported_at) + NOTICE_WITHIN
 
 
 def get_next_due_day(case: Case) -> date | None:
@@ -48,7 +48,7 @@ def check_conclusion(case: Case, _command: ConcludeCase) -> None:
 
     Raises: Conflict.
     """
-    if case.state is State.ANSWERED or case.danger.is_active or case.urgency is Urgency.URGENT:
+    if case.state is State.ANSWERED or case.danger.is_active or case.classification.urgency is Urgency.URGENT:
         return
     if get_petition(case).accepted_on is None:
         raise Conflict("accept the petition first, so that the petitioner gets the notice")

@@ -19,7 +19,6 @@ from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
 from services.intake.case.lifecycle.permissions import check_timer_step
 from services.intake.case.lifecycle.table import Row
 from services.intake.case.model.case import Case
-from services.intake.case.model.categorising import CATEGORY_FIELDS
 from services.intake.case.model.proceeding import get_petition, get_record
 from services.intake.case.model.states import By, Step
 from services.intake.case.steps.splitting import SecondCase, build_second_case
@@ -33,14 +32,14 @@ def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
     Raises: Conflict, Invalid.
     """
     petition, today = get_petition(case), to_local_day(actor.now)
-    procedure_guards.check_reviewers(case, [case.lead])
+    procedure_guards.check_reviewers(case, [case.work.lead])
     leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
     if case.traits.has(Flag.BACKLOG) and not leader:
         raise Invalid("a backlog case needs a responsible leader; name the post", field="leader_post")
     limit = rules.ANSWER_WITHIN + timedelta(days=petition.extended_days)
     answer_by = petition.answer_by or min(today, rules.compute_notice_day(case)) + limit
     record = _change_petition(
-        case, accepted_on=today, accepted_by=case.lead, answer_by=answer_by, leader_post=leader
+        case, accepted_on=today, accepted_by=case.work.lead, answer_by=answer_by, leader_post=leader
     )
     detail = {"answer_by": answer_by.isoformat()} | ({"leader_post": leader} if leader else {})
     return advance(
@@ -57,7 +56,7 @@ def remind(case: Case, card: Card, due_at: datetime, *, now: datetime) -> Outcom
         Actor(By.SYSTEM, now),
         changes={"proceeding": _change_petition(case, notice_card=card)},
         detail={**reminder, "due_at": due_at.isoformat()},
-        event_fields={**reminder, "state": case.state, "due_at": due_at, "lead": case.lead},
+        event_fields={**reminder, "state": case.state, "due_at": due_at, "lead": case.work.lead},
     )
 
 
@@ -71,7 +70,7 @@ def name_leader(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome
 def link(case: Case, row: Row, actor: Actor, origin: Case | None) -> Outcome:
     """Link a petition to the dispute from which it arose, or remove the link. Raises: Invalid."""
     if origin is not None and (
-        origin.procedure is not Procedure.DISPUTE or origin.reported_at > case.reported_at
+        origin.procedure is not Procedure.DISPUTE or origin.report.reported_at > case.report.reported_at
     ):
         raise Invalid("choose a dispute that was reported before the petition", field="origin_case_id")
     # A merged report counts with its main case.
@@ -88,10 +87,13 @@ def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: 
     Raises: Conflict.
     """
     petition, today = get_petition(case), to_local_day(actor.now)
-    if actor.by is By.REPORTER and today > to_local_day(case.closed_at or actor.now) + rules.REVIEW_WITHIN:
+    if (
+        actor.by is By.REPORTER
+        and today > to_local_day(case.ending.closed_at or actor.now) + rules.REVIEW_WITHIN
+    ):
         raise Conflict("the 30 days for a review are over; ask the guidance centre if the answer came late")
     is_first = petition.stage is PetitionStage.FIRST
-    answered = (*petition.answered_before, case.lead, *case.co_handlers)
+    answered = (*petition.answered_before, case.work.lead, *case.work.co_handlers)
     review = Petition(
         stage=PetitionStage.REVIEW if is_first else PetitionStage.FINAL,
         answer_by=today + rules.REVIEW_WITHIN,
@@ -99,11 +101,12 @@ def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: 
         review_of=case.case_id,
         answered_before=tuple(dict.fromkeys(filter(None, answered))),
     )
-    parts = (request.text, answer and f"【原答复】{answer}", f"【原诉求 {case.number}】{case.text}")
+    parts = (request.text, answer and f"【原答复】{answer}", f"【原诉求 {case.number}】{case.report.text}")
     quoted = request._replace(text="\n\n".join(filter(None, parts))[:MAX_TEXT_LENGTH])
-    return replace(
-        build_second_case(replace(case, reported_at=actor.now, occurred_at=actor.now), quoted),
-        **{name: getattr(case, name) for name in CATEGORY_FIELDS},
+    return build_second_case(
+        case.with_changes(reported_at=actor.now, occurred_at=actor.now), quoted
+    ).with_changes(
+        classification=case.classification,
         proceeding=CaseProceeding(persons=get_record(case).persons, petition=review),
     )
 

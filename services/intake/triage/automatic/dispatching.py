@@ -64,7 +64,7 @@ def _judge_batch(database: Database) -> int:
         for case in cases:
             if outcome := _decide(case, uow, suggester=suggester, percent=setting.precision_percent):
                 save(outcome, uow)
-                repository.record(uow.connection, outcome.case, lead=outcome.case.lead, at=uow.now)
+                repository.record(uow.connection, outcome.case, lead=outcome.case.work.lead, at=uow.now)
             else:
                 repository.record(uow.connection, case, lead=None, at=uow.now)
         return len(cases)
@@ -77,12 +77,12 @@ def _decide(case: Case, uow: UnitOfWork, *, suggester: Suggester, percent: int) 
         return None
     if load_notes(uow.connection, case.case_id):
         return None
-    lead = suggester.find_sure_department(case.typed_text, precision_percent=percent)
-    if lead is None or suggester.suspects_wrongdoing(case.typed_text):
+    lead = suggester.find_sure_department(case.report.typed_text, precision_percent=percent)
+    if lead is None or suggester.suspects_wrongdoing(case.report.typed_text):
         return None
     # The suggester's reference data can be some seconds old.
     department = uow.store(DepartmentStore).get(lead)
-    category = find_category(uow, suggester.find_fitting_category(case.typed_text, lead=lead))
+    category = find_category(uow, suggester.find_fitting_category(case.report.typed_text, lead=lead))
     if category is None or department is None or department.removed or department.remit:
         return None
     has_changed = category.traits.meaning != suggester.get_meaning(category.code)

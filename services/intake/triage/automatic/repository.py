@@ -73,7 +73,9 @@ def list_undecided(connection: Connection, *, since: datetime, limit: int) -> li
 
 def record(connection: Connection, case: Case, *, lead: str | None, at: datetime) -> None:
     """Record that a report was judged; without a `lead`, it stays at the desk."""
-    connection.execute(_RECORD, {"case_id": case.case_id, "at": at, "lead": lead, "category": case.category})
+    connection.execute(
+        _RECORD, {"case_id": case.case_id, "at": at, "lead": lead, "category": case.classification.category}
+    )
 
 
 def list_dispatched(connection: Connection, *, limit: int) -> list[AutomaticCase]:

@@ -15,7 +15,7 @@ from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case.access.authority import get_visibility, may_see_location
 from services.intake.case.access.disclosure import may_read
-from services.intake.case.model.case import Case, CaseId
+from services.intake.case.model.case import Case, CaseId, build_case
 from services.intake.case.model.danger import Danger
 from services.intake.case.model.states import SIX_STEPS, By, State
 from services.intake.case.queries.cases import find_calls, get_case, list_cases
@@ -221,7 +221,7 @@ def random_cases(chance: random.Random, number: int) -> Iterator[Case]:
         community, grid = chance.choice(PLACES)
         state = chance.choice(list(State))
         shut = state in (State.CLOSED, State.ARCHIVED)
-        yield Case(
+        yield build_case(
             case_id=CaseId(UUID(int=chance.getrandbits(128), version=4)),
             number=f"140303-{at:%Y%m%d}-{order:06d}",
             state=state,
@@ -255,7 +255,7 @@ def random_cases(chance: random.Random, number: int) -> Iterator[Case]:
 
 def is_visible(case: Case, principal: Principal) -> bool:
     visibility = get_visibility(principal)
-    led = visibility.department is not None and visibility.department == case.lead
+    led = visibility.department is not None and visibility.department == case.work.lead
     return led or visibility.sees(case.access_scope)
 
 
@@ -263,13 +263,15 @@ def holds(case: Case, principal: Principal, typed: str) -> bool:
     place_known = may_see_location(principal, case.access_scope)
     # These dangers are of no known kind, and so are private.
     is_read = (
-        not case.danger.is_active or may_read(principal, case) or principal.department == (case.lead or "")
+        not case.danger.is_active
+        or may_read(principal, case)
+        or principal.department == (case.work.lead or "")
     )
 
     def stands(word: str) -> bool:
         in_number = word.isdigit() and len(word) > 2 and word in case.number
-        in_address = place_known and word in terms.normalise(case.address)
-        return in_number or (is_read and (word in terms.normalise(case.text) or in_address))
+        in_address = place_known and word in terms.normalise(case.place.address)
+        return in_number or (is_read and (word in terms.normalise(case.report.text) or in_address))
 
     return all(map(stands, terms.normalise(typed).split()))
 
@@ -289,9 +291,11 @@ def some_filters(chance: random.Random) -> dict[str, Any]:
 
 
 def passes(case: Case, principal: Principal, filters: dict[str, Any]) -> bool:
-    own = "mine" not in filters or str(case.reporter_id) == principal.subject
+    own = "mine" not in filters or str(case.report.reporter_id) == principal.subject
     named = {name: value for name, value in filters.items() if name not in ("order", "limit", "mine")}
-    still_open = filters.get("order") is not PageOrder.DUE or (case.closed_at or case.aside_at) is None
+    still_open = (
+        filters.get("order") is not PageOrder.DUE or (case.ending.closed_at or case.ending.aside_at) is None
+    )
     return own and still_open and all(getattr(case, name) == value for name, value in named.items())
 
 
@@ -302,7 +306,7 @@ def expected(cases: list[Case], principal: Principal, typed: str, filters: dict[
         if is_visible(case, principal) and passes(case, principal, filters) and holds(case, principal, typed)
     ]
     order = filters.get("order")
-    chosen.sort(key=lambda case: (case.reported_at, case.case_id))
+    chosen.sort(key=lambda case: (case.report.reported_at, case.case_id))
     if order is PageOrder.DUE:
         chosen.sort(key=lambda case: (not case.danger.is_active, due_of(case)))
     return [case.case_id for case in (chosen if order in (PageOrder.OLDEST, PageOrder.DUE) else chosen[::-1])]
@@ -310,7 +314,7 @@ def expected(cases: list[Case], principal: Principal, typed: str, filters: dict[
 
 def due_of(case: Case) -> datetime:
     with_a_department = case.state in (State.CLASSIFIED, State.IN_PROGRESS)
-    return (case.due_at if with_a_department else None) or datetime.max.replace(tzinfo=UTC)
+    return (case.work.due_at if with_a_department else None) or datetime.max.replace(tzinfo=UTC)
 
 
 @pytest.mark.parametrize("seed", range(3))

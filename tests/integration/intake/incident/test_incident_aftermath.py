@@ -46,7 +46,7 @@ main = test_incident_ending.main
 
 def grid_of(intake, main):
     with intake.database.reading() as connection:
-        return reads.find_case(connection, main.case_id).grid
+        return reads.find_case(connection, main.case_id).place.grid
 
 
 def is_objected(intake):

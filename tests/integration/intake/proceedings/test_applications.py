@@ -157,7 +157,7 @@ def test_an_edited_example_is_the_districts_own_and_running_applications_keep_th
     }
     assert offered == {"old-age": False, "relief": True, "residence": True}
     do(intake, CLERK, SupplyPapers, case_id=running.case_id, received=PAPERS)
-    assert [stored(intake, each).lead for each in (running, take(intake))] == ["CGJ", "ZJJ"]
+    assert [stored(intake, each).work.lead for each in (running, take(intake))] == ["CGJ", "ZJJ"]
 
 
 def test_only_those_who_handle_an_application_learn_who_applies_for_what(intake: Intake) -> None:
@@ -194,7 +194,7 @@ def test_export_and_deletion_find_a_person_in_somebody_elses_case(intake: Intake
         case.number
     ]
     erasure = ErasePerson(
-        person=DeletedPerson(person_id=APPLICANT, deleted_at=stored(intake, case).reported_at)
+        person=DeletedPerson(person_id=APPLICANT, deleted_at=stored(intake, case).report.reported_at)
     )
     system = Context.for_system()
     assert erase_person(intake.database, system, erasure), "it waits for the open case"

@@ -155,5 +155,5 @@ def test_a_danger_in_a_review_gets_its_own_rescue_and_the_review_waits_for_the_c
     assert is_own_answer(classify(intake, review, REPAIR))
     receipt(send(intake, ConfirmDanger, review, DISPATCHER))
     case = stored(intake, review.case_id)
-    assert (case.state, case.category) == ("reported", URGENT)
-    assert stored(intake, case.danger.rescue_id).lead == "CGJ"
+    assert (case.state, case.classification.category) == ("reported", URGENT)
+    assert stored(intake, case.danger.rescue_id).work.lead == "CGJ"

@@ -132,19 +132,19 @@ def a_case_for_step(step: Step, state: State) -> Case:
 def a_case_for(row: Row) -> Case:
     case = a_case_for_step(row.step, row.source or State.REPORTED)
     if row.when is procedure_guards.is_undecided_application:
-        case = replace(case, signed=True, **_APPLICATION)
+        case = case.with_changes(signed=True, **_APPLICATION)
     if row.target is State.AWAITING_CONFERENCE:
-        case = replace(case, escalation=2)
+        case = case.with_changes(escalation=2)
     if (row.step, row.target) == (Step.PASS_CHECK, State.CLOSED):
-        case = replace(case, reporter_id=None)
+        case = case.with_changes(reporter_id=None)
     if row.kind is Trigger.TIMER and row.step in {Step.WITHDRAW, Step.REOPEN}:
-        case = replace(case, incident_id=case.case_id)
+        case = case.with_changes(incident_id=case.case_id)
     if row.step is Step.CORRECT_RESULT and row.emits:
-        case = replace(case, **_DISPUTE)
+        case = case.with_changes(**_DISPUTE)
     if row.when is procedure_guards.has_correctable_decision:
-        case = replace(case, **_APPLICATION | {"closure": Closure.SATISFIED}, kind=Kind.SERVICE)
+        case = case.with_changes(**_APPLICATION | {"closure": Closure.SATISFIED}, kind=Kind.SERVICE)
     if row.step in {Step.CONCLUDE, Step.CORRECT_RESULT} and row.emits:
-        case = replace(case, proceeding=replace(case.proceeding, conclusion=AGREED))
+        case = case.with_changes(proceeding=replace(case.proceeding, conclusion=AGREED))
     return case
 
 

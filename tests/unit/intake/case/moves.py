@@ -103,7 +103,7 @@ def order(life: Going, kind: type[WorkOrderEvent], **fields: object) -> Outcome:
 
 def offered(life: Going) -> Outcome:
     """Return the offer of this cycle's first order, or of the next after that was given back."""
-    fields = {} if life.case.order_id is not None else {"order_id": an_id(f"order at {life.clock}")}
+    fields = {} if life.case.work.order_id is not None else {"order_id": an_id(f"order at {life.clock}")}
     return order(life, WorkOrderOffered, **fields)
 
 
@@ -133,7 +133,7 @@ def removed(life: Going) -> Outcome:
 
 
 def recategorised(life: Going) -> Outcome:
-    to = LAMP if life.case.category == RUBBISH.code else RUBBISH
+    to = LAMP if life.case.classification.category == RUBBISH.code else RUBBISH
     asked = another_category(category=to.code)
     return classification.correct_category(life.case, asked, DISPATCHER, to, now=life.clock)
 
@@ -192,7 +192,7 @@ MOVES: dict[Step, Move] = {
     Step.ASK_BY_DEPARTMENT: lambda life: reaching.ask(
         life.case,
         a_department_question(),
-        somebody("officer", "department", department=life.case.lead or ""),
+        somebody("officer", "department", department=life.case.work.lead or ""),
         now=life.clock,
     ),
     Step.ANSWER_QUESTION: lambda life: triage.answer_question(
@@ -207,7 +207,7 @@ MOVES: dict[Step, Move] = {
     Step.CORRECT_RESULT: lambda life: corrections.correct_result(
         life.case,
         a_corrected_result(),
-        somebody("officer", "department", department=life.case.lead or ""),
+        somebody("officer", "department", department=life.case.work.lead or ""),
         now=life.clock,
     ),
     Step.CORRECT_CATEGORY: recategorised,

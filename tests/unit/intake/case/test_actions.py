@@ -48,7 +48,7 @@ CALLS = tuple(Attempt(channel=Channel.PHONE, at=NOW + timedelta(days=day)) for d
 
 
 def offered(case: Case, who: Principal, **given: Any) -> dict[str, tuple[str, ...]]:
-    follows = given.pop("follows", case.reporter_id == who.account)
+    follows = given.pop("follows", case.report.reporter_id == who.account)
     found = list_actions(case, who, Related(caller_follows=follows), now=given.pop("now", LATER))
     return {each.step: each.needs for each in found}
 

@@ -95,7 +95,9 @@ def test_withdrawing_is_not_offered_for_a_resolutions_work_or_a_case_that_others
 
 def test_added_words_are_masked_for_departments_withheld_from_others_and_in_no_event() -> None:
     outcome = corrections.add_text(a_case(), an_addition(text="请打12087650077"), RESIDENT, now=NOW)
-    read = {access: hide_unreadable(outcome.case, Disclosure(access=access)).additions for access in Access}
+    read = {
+        access: hide_unreadable(outcome.case, Disclosure(access=access)).report.additions for access in Access
+    }
     assert read[Access.ORIGINAL][0].text == "请打12087650077"
     assert read[Access.MASKED][0].text.startswith("请打")
     assert "12087650077" not in repr((read[Access.MASKED], outcome.events))

@@ -94,7 +94,7 @@ def test_a_check_that_passes_leads_to_the_return_visit() -> None:
 def test_a_check_of_an_anonymous_case_closes_it() -> None:
     decided = check(a_case(state=State.ANSWERED, reporter_id=None))
     assert decided.case.state is State.CLOSED
-    assert decided.case.closed_at == LATER
+    assert decided.case.ending.closed_at == LATER
     (event,) = decided.events
     assert isinstance(event, CaseClosed)
     assert (event.closure, event.resolved, event.score) == (Closure.ANONYMOUS, None, None)
@@ -141,7 +141,7 @@ def test_0_0_is_no_position() -> None:
     with pytest.raises(EvidenceMissing) as refused:
         check(point=NOWHERE)
     assert refused.value.fields == {"missing": "point"}
-    assert reported(point=NOWHERE).case.point is None
+    assert reported(point=NOWHERE).case.place.point is None
 
 
 def test_where_the_case_has_no_point_nobody_asks_for_one() -> None:
@@ -186,8 +186,13 @@ def test_a_check_that_fails_sends_the_same_lead_round_again() -> None:
     before = a_case(state=State.ANSWERED, handler_id=HANDLER, due_at=NOW, due_provisional=True)
     decided = fail(before, point=metres_north(150))
     after = decided.case
-    assert (after.state, after.cycle, after.escalation, after.lead) == (State.CLASSIFIED, 2, 0, "CGJ")
-    assert (after.order_id, after.handler_id, after.due_at, after.due_provisional) == (
+    assert (after.state, after.work.cycle, after.work.escalation, after.work.lead) == (
+        State.CLASSIFIED,
+        2,
+        0,
+        "CGJ",
+    )
+    assert (after.work.order_id, after.work.handler_id, after.work.due_at, after.work.due_provisional) == (
         None,
         None,
         None,
@@ -239,7 +244,11 @@ def test_who_fails_it_stands_there_works_in_the_grid_and_has_not_handled_it() ->
 def test_a_satisfied_reporter_closes_the_case() -> None:
     decided = satisfied()
     assert decided.case.state is State.CLOSED
-    assert (decided.case.closed_at, decided.case.score, decided.case.resolved) == (LATER, 5, True)
+    assert (decided.case.ending.closed_at, decided.case.ending.score, decided.case.ending.resolved) == (
+        LATER,
+        5,
+        True,
+    )
     (event,) = decided.events
     assert isinstance(event, CaseClosed)
     assert (event.closure, event.resolved, event.score) == (Closure.SATISFIED, True, 5)
@@ -267,8 +276,12 @@ def test_the_first_and_second_dissatisfaction_send_the_case_round_again(escalati
     before = a_case(state=State.CHECKED, escalation=escalation, cycle=escalation + 1, handler_id=HANDLER)
     decided = dissatisfied(before)
     after = decided.case
-    assert (after.state, after.cycle, after.escalation) == (State.CLASSIFIED, escalation + 2, escalation + 1)
-    assert (after.order_id, after.handler_id, after.lead) == (None, None, "CGJ")
+    assert (after.state, after.work.cycle, after.work.escalation) == (
+        State.CLASSIFIED,
+        escalation + 2,
+        escalation + 1,
+    )
+    assert (after.work.order_id, after.work.handler_id, after.work.lead) == (None, None, "CGJ")
     (event,) = decided.events
     assert isinstance(event, CaseReopened)
     assert (event.cycle, event.escalation) == (escalation + 2, escalation + 1)
@@ -278,7 +291,7 @@ def test_the_first_and_second_dissatisfaction_send_the_case_round_again(escalati
 @pytest.mark.parametrize("escalation", [2, 3])
 def test_the_third_dissatisfaction_goes_before_the_conference(escalation: int) -> None:
     decided = dissatisfied(a_case(state=State.CHECKED, escalation=escalation, cycle=3))
-    assert (decided.case.state, decided.case.cycle) == (State.AWAITING_CONFERENCE, 3)
+    assert (decided.case.state, decided.case.work.cycle) == (State.AWAITING_CONFERENCE, 3)
     (event,) = decided.events
     assert isinstance(event, CaseEscalated)
     assert event.escalation == escalation

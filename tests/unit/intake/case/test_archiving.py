@@ -69,17 +69,17 @@ def archive(case: Case = CLOSED, life: tuple[Entry, ...] = LIFE, **fields: Any) 
 
 
 def resting(closure: Closure) -> tuple[Case, tuple[Entry, ...]]:
-    return msgspec.structs.replace(CLOSED, closure=closure), LIFE
+    return CLOSED.with_changes(closure=closure), LIFE
 
 
 def test_the_archivist_seals_what_a_satisfied_reporter_closed() -> None:
     decided = archive()
     assert decided.case.state is State.ARCHIVED
-    assert decided.case.archived_at == NOW
+    assert decided.case.ending.archived_at == NOW
     assert decided.seal is not None
     (event,) = decided.events
     assert isinstance(event, CaseArchived)
-    assert event.seal == decided.seal.seal == decided.case.seal
+    assert event.seal == decided.seal.seal == decided.case.ending.seal
     assert decided.entries[0].detail == {"seal": event.seal}
 
 
@@ -123,7 +123,7 @@ def test_a_life_with_a_line_missing_is_not_sealed() -> None:
 
 
 def written_rule(case: Case, life: tuple[Entry, ...], salt: bytes) -> tuple[list[str], str]:
-    documents: list[dict[str, Any]] = [{"document": "text", "text": case.text}]
+    documents: list[dict[str, Any]] = [{"document": "text", "text": case.report.text}]
     documents += [
         {
             "document": "evidence",
@@ -170,7 +170,7 @@ def test_whatever_is_written_is_sealed_in_its_canonical_form(
 @given(changed=st.sampled_from(range(11)), salt=st.binary(min_size=32, max_size=32))
 def test_a_change_anywhere_breaks_one_commitment_and_the_seal(changed: int, salt: bytes) -> None:
     documents = [
-        text_document(CLOSED.text),
+        text_document(CLOSED.report.text),
         *map(evidence_document, CLOSED.documents),
         *(entry_document(entry.shown()) for entry in LIFE),
     ]

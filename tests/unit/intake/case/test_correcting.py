@@ -39,7 +39,7 @@ def correct(
 def test_the_place_is_put_right_and_the_timeline_does_not_say_where_it_is(by: Principal, role: str) -> None:
     decided = correct(by, point=BESIDE, address="桥头街 18 号")
     case, (entry,), (event,) = decided.case, decided.entries, decided.events
-    assert (case.point, case.address, case.grid, case.state) == (
+    assert (case.place.point, case.place.address, case.place.grid, case.state) == (
         BESIDE,
         "桥头街 18 号",
         "c01-g01",
@@ -55,7 +55,7 @@ def test_a_case_goes_to_the_grid_where_it_belongs() -> None:
     decided = correct(DISPATCHER, found=OTHER, address=None, grid="c02-g01")
     (event,) = decided.events
     assert isinstance(event, CasePlaceCorrected)
-    assert (decided.case.grid, decided.case.community) == ("c02-g01", "c02")
+    assert (decided.case.place.grid, decided.case.place.community) == ("c02-g01", "c02")
     assert (event.community, event.grid, event.from_grid) == ("c02", "c02-g01", "c01-g01")
     assert decided.entries[0].detail["grid"] == "c02-g01"
 

@@ -58,14 +58,14 @@ def test_an_ordinary_report_has_no_danger_and_goes_to_its_department() -> None:
 
 def test_a_recognised_danger_waits_for_the_dispatcher_with_the_category_that_was_named() -> None:
     case, (event,) = recognised()[:2]
-    assert (case.state, case.category, case.lead) == (State.REPORTED, LAMP.code, None)
+    assert (case.state, case.classification.category, case.work.lead) == (State.REPORTED, LAMP.code, None)
     assert (case.danger.status, case.danger.due_at) == (DangerStatus.SUSPECTED, IN_TIME)
     assert (event.danger, event.suspected) == (True, True)
 
 
 def test_a_ticked_danger_needs_no_confirmation_and_passes_the_dispatcher_too() -> None:
     case, (event,) = reported(danger=True)[:2]
-    assert (case.state, case.category, case.danger.status) == (
+    assert (case.state, case.classification.category, case.danger.status) == (
         State.REPORTED,
         LAMP.code,
         DangerStatus.ALERTED,
@@ -75,7 +75,7 @@ def test_a_ticked_danger_needs_no_confirmation_and_passes_the_dispatcher_too() -
 
 def test_a_rescue_category_is_dispatched_at_once_and_still_shown_to_the_dispatcher() -> None:
     decided = recognised(LEAK)
-    assert (decided.case.state, decided.case.lead) == (State.CLASSIFIED, "RQS")
+    assert (decided.case.state, decided.case.work.lead) == (State.CLASSIFIED, "RQS")
     assert (decided.case.danger.status, decided.case.danger.due_at) == (DangerStatus.ALERTED, None)
     assert not decided.events[0].suspected
 
@@ -89,7 +89,7 @@ def test_a_danger_is_accepted_although_its_category_has_been_closed() -> None:
 def test_a_danger_counts_as_confirmed_after_five_minutes_and_stays_before_the_dispatcher() -> None:
     decided = timed_out(recognised().case)
     assert [type(each) for each in decided.events] == [CaseDangerConfirmed, CaseClassified]
-    assert (decided.case.lead, decided.case.danger.status) == ("RQS", DangerStatus.ALERTED)
+    assert (decided.case.work.lead, decided.case.danger.status) == ("RQS", DangerStatus.ALERTED)
     assert decided.entries[0].role is By.SYSTEM
 
 
@@ -108,7 +108,7 @@ def test_the_timer_leaves_a_withdrawn_danger_alone() -> None:
 def test_a_dismissed_report_goes_where_it_would_have_gone() -> None:
     decided = dismiss(recognised().case, a_dismissal(), DISPATCHER, LAMP, now=NOW)
     assert [type(each) for each in decided.events] == [CaseDangerDismissed, CaseClassified]
-    assert (decided.case.lead, decided.case.danger.due_at) == (LAMP.department, None)
+    assert (decided.case.work.lead, decided.case.danger.due_at) == (LAMP.department, None)
     assert not any(each.danger for each in decided.events)
 
 
@@ -151,11 +151,11 @@ def test_a_danger_can_come_out_with_the_answer_to_a_question() -> None:
 
 
 def test_a_danger_does_not_wait_for_an_answer_and_the_answer_can_still_come() -> None:
-    waiting = msgspec.structs.replace(recognised().case, state=State.AWAITING_REPORTER, question="哪一栋?")
+    waiting = recognised().case.with_changes(state=State.AWAITING_REPORTER, question="哪一栋?")
     case = timed_out(waiting).case
-    assert (case.state, case.lead) == (State.CLASSIFIED, "RQS")
+    assert (case.state, case.work.lead) == (State.CLASSIFIED, "RQS")
     case = triage.answer_question(case, an_answer(text="5栋"), RESIDENT, now=TOO_LATE).case
-    assert (case.state, case.answer, case.danger.due_at) == (State.CLASSIFIED, "5栋", None)
+    assert (case.state, case.report.answer, case.danger.due_at) == (State.CLASSIFIED, "5栋", None)
     with pytest.raises(IllegalTransition):
         triage.answer_question(case, an_answer(), RESIDENT, now=TOO_LATE)
 

@@ -51,14 +51,14 @@ def take(kind: type[WorkOrderEvent], case: Case, **fields: Any) -> Outcome:
 
 def test_an_offer_makes_its_order_the_current_one_and_tells_nobody() -> None:
     decided = take(WorkOrderOffered, reported().case)
-    assert decided.case.order_id == an_id("order 1")
-    assert decided.case.co_handlers == ("SCJ",)
+    assert decided.case.work.order_id == an_id("order 1")
+    assert decided.case.work.co_handlers == ("SCJ",)
     assert decided.events == ()
     assert not decided.entries[0].late
 
 
 def test_an_offer_to_another_department_gives_it_the_lead() -> None:
-    assert take(WorkOrderOffered, reported().case, department="ZJJ").case.lead == "ZJJ"
+    assert take(WorkOrderOffered, reported().case, department="ZJJ").case.work.lead == "ZJJ"
 
 
 def test_a_signature_starts_the_work() -> None:
@@ -75,7 +75,7 @@ def test_a_completion_answers_and_remembers_who_handled_it() -> None:
     signed = after_facts(reported().case, WorkOrderOffered, WorkOrderSigned)
     decided = take(WorkOrderCompleted, signed)
     assert decided.case.state is State.ANSWERED
-    assert decided.case.handler_id == HANDLER
+    assert decided.case.work.handler_id == HANDLER
     assert [(each.media_id, each.stage) for each in decided.case.documents] == [
         (a_photo("done").media_id, "result")
     ]
@@ -117,10 +117,10 @@ def test_an_extension_is_a_line_of_the_timeline() -> None:
 def test_a_recall_of_what_was_signed_stops_the_work_and_the_next_offer_counts() -> None:
     signed = after_facts(reported().case, WorkOrderOffered, WorkOrderSigned)
     stopped = take(WorkOrderRecalled, signed)
-    assert (stopped.case.state, stopped.case.order_id) == (State.CLASSIFIED, None)
+    assert (stopped.case.state, stopped.case.work.order_id) == (State.CLASSIFIED, None)
     assert isinstance(stopped.events[0], CaseStopped)
     again = take(WorkOrderOffered, stopped.case, order_id=an_id("order 1b"))
-    assert again.case.order_id == an_id("order 1b")
+    assert again.case.work.order_id == an_id("order 1b")
 
 
 def test_a_redirect_within_a_cycle_makes_the_new_order_the_one_that_counts() -> None:
@@ -129,42 +129,46 @@ def test_a_redirect_within_a_cycle_makes_the_new_order_the_one_that_counts() -> 
     redirected = take(
         WorkOrderOffered, given_back, order_id=an_id("order 1b"), department="ZJJ", co_handlers=()
     ).case
-    assert (redirected.cycle, redirected.order_id, redirected.lead) == (1, an_id("order 1b"), "ZJJ")
-    assert take(WorkOrderSigned, redirected, order_id=first.order_id).entries[0].late
+    assert (redirected.work.cycle, redirected.work.order_id, redirected.work.lead) == (
+        1,
+        an_id("order 1b"),
+        "ZJJ",
+    )
+    assert take(WorkOrderSigned, redirected, order_id=first.work.order_id).entries[0].late
     assert take(WorkOrderSigned, redirected).case.state is State.IN_PROGRESS
 
 
 def test_the_departments_deadline_is_the_last_that_dispatch_has_named() -> None:
     days = [NOW + timedelta(days=number) for number in range(3)]
     case = take(WorkOrderOffered, reported().case, due_at=days[0], provisional=True).case
-    assert (case.due_at, case.due_provisional) == (days[0], True)
+    assert (case.work.due_at, case.work.due_provisional) == (days[0], True)
     case = take(WorkOrderSigned, case).case
-    assert (case.due_at, case.due_provisional) == (days[0], True)
+    assert (case.work.due_at, case.work.due_provisional) == (days[0], True)
     case = take(WorkOrderExtended, case, due_at=days[1]).case
-    assert (case.due_at, case.due_provisional) == (days[1], False)
+    assert (case.work.due_at, case.work.due_provisional) == (days[1], False)
     case = take(WorkOrderSuspended, case).case
-    assert case.due_at is None
+    assert case.work.due_at is None
     case = take(WorkOrderResumed, case, due_at=days[2], provisional=True).case
-    assert (case.due_at, case.due_provisional) == (days[2], True)
-    assert take(WorkOrderCompleted, case).case.due_at == days[2]
+    assert (case.work.due_at, case.work.due_provisional) == (days[2], True)
+    assert take(WorkOrderCompleted, case).case.work.due_at == days[2]
 
 
 @pytest.mark.parametrize("kind", [WorkOrderReturned, WorkOrderRecalled])
 def test_no_clock_runs_while_no_department_has_the_case(kind: type[WorkOrderEvent]) -> None:
     offered = after_facts(reported().case, WorkOrderOffered)
-    assert take(kind, offered).case.due_at is None
+    assert take(kind, offered).case.work.due_at is None
 
 
 def test_an_offer_need_not_name_a_deadline() -> None:
     decided = take(WorkOrderOffered, reported().case, due_at=None)
-    assert decided.case.due_at is None
+    assert decided.case.work.due_at is None
     assert "due_at" not in decided.entries[0].detail
 
 
 @pytest.mark.parametrize("kind", [WorkOrderReturned, WorkOrderRecalled])
 def test_what_was_not_signed_goes_back_without_a_word(kind: type[WorkOrderEvent]) -> None:
     decided = take(kind, after_facts(reported().case, WorkOrderOffered))
-    assert (decided.case.state, decided.case.order_id, decided.events) == (State.CLASSIFIED, None, ())
+    assert (decided.case.state, decided.case.work.order_id, decided.events) == (State.CLASSIFIED, None, ())
     assert not decided.entries[0].late
 
 
@@ -199,9 +203,14 @@ def test_a_resolution_names_the_lead_and_the_date_of_a_new_cycle() -> None:
     )
     decided = external_events.apply_resolution(case, an_adoption(case), now=LATER)
     after = decided.case
-    assert (after.state, after.cycle, after.escalation) == (State.CLASSIFIED, 4, 2)
-    assert (after.lead, after.co_handlers, after.order_id, after.handler_id) == ("ZJJ", (), None, None)
-    assert after.due_at is None
+    assert (after.state, after.work.cycle, after.work.escalation) == (State.CLASSIFIED, 4, 2)
+    assert (after.work.lead, after.work.co_handlers, after.work.order_id, after.work.handler_id) == (
+        "ZJJ",
+        (),
+        None,
+        None,
+    )
+    assert after.work.due_at is None
     (event,) = decided.events
     assert isinstance(event, CaseReopened)
     assert (event.cause, event.lead, event.cycle) == (ReopenCause.CONFERENCE, "ZJJ", 4)
@@ -212,7 +221,7 @@ def test_a_resolution_names_the_lead_and_the_date_of_a_new_cycle() -> None:
 def test_a_declined_item_closes_the_case() -> None:
     case = a_case(state=State.AWAITING_CONFERENCE)
     decided = external_events.close_by_conference(case, a_decline(case), now=LATER)
-    assert (decided.case.state, decided.case.closed_at) == (State.CLOSED, LATER)
+    assert (decided.case.state, decided.case.ending.closed_at) == (State.CLOSED, LATER)
     (event,) = decided.events
     assert isinstance(event, CaseClosed)
     assert event.closure is Closure.CONFERENCE

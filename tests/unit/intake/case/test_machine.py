@@ -70,7 +70,7 @@ class Life(RuleBasedStateMachine):
     def onward(self, steps: int) -> None:
         """Go where a case usually goes, round and round: few random steps would ever get far."""
         for _ in range(steps):
-            signed = self.case.state is State.CLASSIFIED and self.case.order_id is not None
+            signed = self.case.state is State.CLASSIFIED and self.case.work.order_id is not None
             step = Step.ORDER_SIGNED if signed else ONWARD.get(self.case.state)
             if step is not None:
                 self.move(MOVES[step])
@@ -86,7 +86,7 @@ class Life(RuleBasedStateMachine):
 
     @rule(step=st.sampled_from(sorted(ORDERS)), older=st.booleans())
     def a_fact_of_another_order(self, step: Step, *, older: bool) -> None:
-        changed = {"cycle": self.case.cycle - 1} if older else {"order_id": an_id("another")}
+        changed = {"cycle": self.case.work.cycle - 1} if older else {"order_id": an_id("another")}
         self.move(lambda life: order(life, ORDERS[step], **changed))
 
     @rule(state=st.sampled_from(sorted(State)))
@@ -129,12 +129,12 @@ class Life(RuleBasedStateMachine):
         before, after = self.case, decided.case
         if not new:
             assert before.state is after.state or (before.state, after.state) in ALLOWED
-            assert after.cycle - before.cycle in {0, 1}
-            assert after.escalation - before.escalation in {0, 1}
+            assert after.work.cycle - before.work.cycle in {0, 1}
+            assert after.work.escalation - before.work.escalation in {0, 1}
             if SIX_STEPS[before.state] in {0, 6} and decided.entries[0].step not in AFTERWARDS:
                 assert [entry.late for entry in decided.entries] == [True]
                 assert decided.events == ()
-        if new or (before.state, before.returned) != (after.state, after.returned):
+        if new or (before.state, before.work.returned) != (after.state, after.work.returned):
             self.wait = start_wait(after, CHINA)
         self.case, self.entries = after, self.entries + decided.entries
         self.events += decided.events
@@ -150,22 +150,22 @@ class Life(RuleBasedStateMachine):
     @invariant()
     def every_state_has_what_belongs_to_it_and_nothing_else(self) -> None:
         case = self.case
-        assert (case.closed_at is not None) == (case.state in {State.CLOSED, State.ARCHIVED})
-        assert (case.closure is not None) == (case.closed_at is not None)
-        assert (case.aside_at is not None) == (SIX_STEPS[case.state] == 0)
-        assert (case.seal is not None) == (case.state is State.ARCHIVED)
+        assert (case.ending.closed_at is not None) == (case.state in {State.CLOSED, State.ARCHIVED})
+        assert (case.ending.closure is not None) == (case.ending.closed_at is not None)
+        assert (case.ending.aside_at is not None) == (SIX_STEPS[case.state] == 0)
+        assert (case.ending.seal is not None) == (case.state is State.ARCHIVED)
         assert (case.master_id is not None) == (case.state is State.MERGED)
-        assert (case.refusal is not None) == (case.state is State.REFUSED)
-        assert (case.cancelled_for is not None) == (case.state is State.CANCELLED)
+        assert (case.ending.refusal is not None) == (case.state is State.REFUSED)
+        assert (case.ending.cancelled_for is not None) == (case.state is State.CANCELLED)
         assert (self.wait is not None) == has_time_limit(case)
         if case.state in STILL_OPEN:
-            assert case.score is case.resolved is None
+            assert case.ending.score is case.ending.resolved is None
         if case.state in {State.REPORTED, State.AWAITING_REPORTER, State.SUSPENDED}:
-            assert case.due_at is None
+            assert case.work.due_at is None
 
     @invariant()
     def nobody_is_named_in_what_an_anonymous_case_says(self) -> None:
-        if self.case.anonymous:
+        if self.case.report.anonymous:
             assert str(an_id("resident")) not in repr((self.case, self.entries, self.events))
 
 

@@ -39,7 +39,7 @@ def a_supporter(name: str, case: str = "an older case") -> Supporter:
 def test_a_case_goes_on_as_its_master(case: Case) -> None:
     decided = merge(case).decided
     after = decided.case
-    assert (after.state, after.master_id, after.aside_at) == (State.MERGED, an_id("master"), LATER)
+    assert (after.state, after.master_id, after.ending.aside_at) == (State.MERGED, an_id("master"), LATER)
     (event,) = decided.events
     assert isinstance(event, CaseMerged)
     assert event.master_id == an_id("master")
@@ -63,7 +63,7 @@ def test_an_anonymous_case_brings_nobody() -> None:
 def test_whoever_supports_the_master_or_reported_it_does_not_become_its_supporter_again() -> None:
     there = (a_supporter("resident"),)
     assert merge(a_case(), there=there).supporters == there
-    assert merge(a_case(reporter_id=MASTER.reporter_id)).supporters == ()
+    assert merge(a_case(reporter_id=MASTER.report.reporter_id)).supporters == ()
     assert merge(a_case(reporter_id=None), along=(a_supporter("neighbour"),)).supporters == ()
 
 

@@ -59,8 +59,8 @@ def test_a_step_counts_from_when_it_was_done_and_its_arrival_stays_on_record(
 
 
 def test_a_case_is_closed_when_its_reporter_was_satisfied() -> None:
-    assert satisfied(a_case(state=State.CHECKED), done_at=DONE).case.closed_at == DONE
-    assert passed(a_case(state=State.ANSWERED, reporter_id=None), done_at=DONE).case.closed_at == DONE
+    assert satisfied(a_case(state=State.CHECKED), done_at=DONE).case.ending.closed_at == DONE
+    assert passed(a_case(state=State.ANSWERED, reporter_id=None), done_at=DONE).case.ending.closed_at == DONE
 
 
 @pytest.mark.parametrize(

@@ -45,12 +45,12 @@ def corrected(**fields: Any) -> Case:
 )
 def test_a_chosen_household_is_stored_and_named_once_in_the_address(typed: str, address: str) -> None:
     case = reported(found_place=FLAT, address=typed).case
-    assert (case.building, case.household, case.address) == (FIVE, FLAT.household, address)
+    assert (case.place.building, case.place.household, case.place.address) == (FIVE, FLAT.household, address)
 
 
 @pytest.mark.parametrize(("sent", "kept"), [(BEIJING, LAMP_POST), (AT_THE_DOOR, AT_THE_DOOR), (None, None)])
 def test_a_chosen_building_beats_a_position_far_from_it(sent: Point | None, kept: Point | None) -> None:
-    assert reported(found_place=BUILDING, point=sent).case.point == kept
+    assert reported(found_place=BUILDING, point=sent).case.place.point == kept
 
 
 def test_events_name_the_building_but_no_household_and_nothing_of_a_confidential_report() -> None:
@@ -62,14 +62,14 @@ def test_events_name_the_building_but_no_household_and_nothing_of_a_confidential
 
 def test_whoever_may_not_know_the_address_does_not_learn_the_building() -> None:
     seen = hide_unreadable(reported(found_place=FLAT).case, OF_OTHER_RESIDENTS)
-    assert (seen.building, seen.household) == (None, None)
+    assert (seen.place.building, seen.place.household) == (None, None)
 
 
 def test_grid_address_and_position_follow_a_corrected_building() -> None:
     place = ChosenPlace(grid="c02-g01", building=NINE, name=NINE.name.zh, point=BEIJING)
     case = corrected(address=None, building=NINE.code, found_place=place)
-    assert (case.building, case.community, case.grid) == (NINE, "c02", "c02-g01")
-    assert (case.address, case.point) == ("四矿小区9号楼 楼后", BEIJING)
+    assert (case.place.building, case.place.community, case.place.grid) == (NINE, "c02", "c02-g01")
+    assert (case.place.address, case.place.point) == ("四矿小区9号楼 楼后", BEIJING)
 
 
 @pytest.mark.parametrize(
@@ -81,7 +81,7 @@ def test_grid_address_and_position_follow_a_corrected_building() -> None:
     ],
 )
 def test_a_correction_that_leads_elsewhere_drops_the_building(fields: dict[str, Any], building: Any) -> None:
-    assert corrected(**fields).building == building
+    assert corrected(**fields).place.building == building
 
 
 def test_a_correction_to_an_unknown_building_is_refused() -> None:

@@ -73,7 +73,7 @@ def test_an_anonymous_reporter_is_neither_rung_nor_asked():
 def test_a_question_leaves_the_case_with_its_department_which_hears_of_the_answer():
     case = a_case(state=State.IN_PROGRESS, due_at=NOW)
     asked = reaching.ask(case, a_department_question(), OFFICER, now=NOW).case
-    assert (asked.state, asked.due_at, asked.question) == (State.IN_PROGRESS, NOW, QUESTION)
+    assert (asked.state, asked.work.due_at, asked.report.question) == (State.IN_PROGRESS, NOW, QUESTION)
     (answered,) = triage.answer_question(asked, an_answer(), RESIDENT, now=NOW).events
     assert answered.lead == "CGJ"
 
@@ -81,7 +81,10 @@ def test_a_question_leaves_the_case_with_its_department_which_hears_of_the_answe
 def test_an_unanswered_question_ends_with_the_work_and_an_answered_one_stays():
     asked = reaching.ask(a_case(state=State.IN_PROGRESS), a_department_question(), OFFICER, now=NOW).case
     answered = triage.answer_question(asked, an_answer(), RESIDENT, now=NOW).case
-    assert [after_facts(each, WorkOrderCompleted).question for each in (asked, answered)] == [None, QUESTION]
+    assert [after_facts(each, WorkOrderCompleted).report.question for each in (asked, answered)] == [
+        None,
+        QUESTION,
+    ]
 
 
 def test_only_a_department_that_is_at_work_on_the_case_asks():
@@ -94,6 +97,6 @@ def test_only_a_department_that_is_at_work_on_the_case_asks():
 
 def test_the_staff_of_a_community_ask_about_its_own_work_alone():
     case = a_case(state=State.IN_PROGRESS, lead="COM")
-    assert reaching.ask(case, a_department_question(), CLERK, now=NOW).case.question_open
+    assert reaching.ask(case, a_department_question(), CLERK, now=NOW).case.report.question_open
     with pytest.raises(Forbidden):
         reaching.ask(case, a_department_question(), FOREIGN_CLERK, now=NOW)

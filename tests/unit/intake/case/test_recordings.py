@@ -37,7 +37,7 @@ def test_a_spoken_report_of_an_urgent_category_goes_out_at_once_and_is_still_to_
 def test_the_dispatchers_line_stands_for_missing_words_and_can_raise_a_danger(typed: str, text: str) -> None:
     case = reported(category=None, text=typed, evidence=(VOICE,)).case
     heard = corrections.add_text(case, an_addition(text=LINE), DISPATCHER, recognised=GAS, now=NOW).case
-    assert (heard.text, heard.unheard, heard.danger.status) == (text, False, DangerStatus.SUSPECTED)
+    assert (heard.report.text, heard.unheard, heard.danger.status) == (text, False, DangerStatus.SUSPECTED)
 
 
 def test_the_reporters_own_addition_leaves_a_recording_unheard() -> None:
@@ -52,7 +52,7 @@ def test_a_redaction_with_files_passes_on_the_photo_and_no_recording() -> None:
     )
     command = RedactCase(command_id=an_id("redact"), case_id=case.case_id, text=LINE, with_files=True)
     case = confidentiality.redact(
-        replace(case, documents=(*case.documents, later)), command, DISPATCHER, now=NOW
+        case.with_changes(documents=(*case.documents, later)), command, DISPATCHER, now=NOW
     ).case
     assert case.redaction is not None
     assert case.redaction.files == (a_photo().media_id,)

@@ -110,7 +110,7 @@ def test_no_event_says_what_the_reporter_wrote_or_where_exactly() -> None:
     ("by", "role"), [(RESIDENT, "resident"), (WORKER, "grid_worker"), (CLERK, "clerk"), (HOTLINE, "hotline")]
 )
 def test_those_who_may_report_do(by: Principal, role: str) -> None:
-    assert reported(by=by, evidence=(a_photo(),)).case.reported_by == role
+    assert reported(by=by, evidence=(a_photo(),)).case.report.reported_by == role
 
 
 @pytest.mark.parametrize("by", [FOREIGN_WORKER, FOREIGN_CLERK])
@@ -121,7 +121,7 @@ def test_a_grid_worker_and_a_clerk_report_at_home_alone(by: Principal) -> None:
 
 def test_a_grid_worker_who_is_also_a_resident_may_report_elsewhere_as_one() -> None:
     both = somebody("worker 2", "resident", "grid_worker", community="c01", grid="c01-g02")
-    assert report(both).case.reported_by == "resident"
+    assert report(both).case.report.reported_by == "resident"
 
 
 @pytest.mark.parametrize("by", [DISPATCHER, OFFICER, SYSTEM])
@@ -133,8 +133,8 @@ def test_nobody_else_reports(by: Principal) -> None:
 def test_the_hotline_reports_for_a_caller_whose_case_it_then_is() -> None:
     caller = an_id("caller")
     decided = report(HOTLINE, caller=caller)
-    assert (decided.case.reporter_id, decided.entries[0].actor) == (caller, HOTLINE.account)
-    assert report(HOTLINE, caller=caller, anonymous=True).case.anonymous
+    assert (decided.case.report.reporter_id, decided.entries[0].actor) == (caller, HOTLINE.account)
+    assert report(HOTLINE, caller=caller, anonymous=True).case.report.anonymous
     for by in (RESIDENT, WORKER):
         with pytest.raises(Invalid):
             report(by, caller=caller)
@@ -144,7 +144,7 @@ def test_only_an_account_reports_by_name() -> None:
     nameless = Principal(subject="somebody", roles=frozenset({"resident"}))
     with pytest.raises(Forbidden):
         report(nameless)
-    assert report(nameless, anonymous=True).case.anonymous
+    assert report(nameless, anonymous=True).case.report.anonymous
 
 
 def test_a_grid_that_is_not_known_is_refused() -> None:
@@ -164,7 +164,7 @@ def test_a_category_that_is_not_known_is_refused() -> None:
 
 
 def test_what_is_reported_happened_before_now_or_now() -> None:
-    assert report(occurred_at=NOW).case.occurred_at == NOW
+    assert report(occurred_at=NOW).case.report.occurred_at == NOW
     with pytest.raises(OccurredInFuture):
         report(occurred_at=NOW + CLOCK_TOLERANCE + timedelta(microseconds=1))
 
@@ -175,7 +175,7 @@ def test_what_a_fast_phone_reports_has_happened_now() -> None:
         decided = report(occurred_at=NOW + ahead)
         (event, *_) = decided.events
         assert isinstance(event, CaseReported)
-        assert decided.case.occurred_at == event.occurred_at == NOW
+        assert decided.case.report.occurred_at == event.occurred_at == NOW
 
 
 def test_a_time_without_a_zone_is_refused() -> None:
@@ -184,7 +184,7 @@ def test_a_time_without_a_zone_is_refused() -> None:
 
 
 def test_a_time_of_another_zone_is_the_same_instant() -> None:
-    assert report(occurred_at=NOW.astimezone(SHANGHAI)).case.occurred_at == NOW
+    assert report(occurred_at=NOW.astimezone(SHANGHAI)).case.report.occurred_at == NOW
     with pytest.raises(OccurredInFuture):
         report(occurred_at=(NOW + timedelta(hours=1)).astimezone(SHANGHAI))
 
@@ -197,7 +197,7 @@ def test_a_text_has_1_to_5000_characters(length: int, refusal: type[Refusal]) ->
 
 @pytest.mark.parametrize("length", [1, 4, 5000])
 def test_a_text_may_be_as_short_and_as_long_as_said(length: int) -> None:
-    assert len(report(text="灯" * length).case.text) == length
+    assert len(report(text="灯" * length).case.report.text) == length
 
 
 def test_blanks_do_not_make_a_text() -> None:
@@ -208,7 +208,7 @@ def test_blanks_do_not_make_a_text() -> None:
 @pytest.mark.parametrize("by", [RESIDENT, WORKER, HOTLINE])
 def test_a_photo_with_a_category_needs_no_words(by: Principal) -> None:
     case = reported(by=by, text="", evidence=(a_photo(),)).case
-    assert (case.state, case.text) == (State.CLASSIFIED, "")
+    assert (case.state, case.report.text) == (State.CLASSIFIED, "")
 
 
 @pytest.mark.parametrize("given", [{"category": None, "evidence": (a_photo(),)}, {"evidence": ()}])
@@ -225,7 +225,7 @@ def test_a_danger_is_never_refused_for_lack_of_words(
 ) -> None:
     named = ReportContext("n", GRID, category)
     case = report(by, named, text=text, danger=True, category=category and category.code).case
-    assert (case.danger.is_active, case.text) == (True, text)
+    assert (case.danger.is_active, case.report.text) == (True, text)
 
 
 @pytest.mark.parametrize("field", ["text", "address"])
@@ -235,7 +235,7 @@ def test_a_nul_is_refused_before_the_database_sees_it(field: str) -> None:
 
 
 def test_an_address_of_more_than_200_characters_is_refused() -> None:
-    assert report(address="街" * 200).case.address == "街" * 200
+    assert report(address="街" * 200).case.place.address == "街" * 200
     with pytest.raises(Invalid):
         report(address="街" * 201)
 
@@ -301,13 +301,13 @@ def test_the_dispatcher_classifies_and_may_designate_the_lead() -> None:
     assert isinstance(event, CaseClassified)
     assert (event.lead, event.co_handlers, event.designated) == ("ZJJ", ("CGJ",), True)
     assert event.by is Classifier.DISPATCHER
-    assert (decided.case.lead, decided.case.kind) == ("ZJJ", Kind.COMPONENT)
+    assert (decided.case.work.lead, decided.case.classification.kind) == ("ZJJ", Kind.COMPONENT)
     assert decided.waited_s == timedelta(hours=2).total_seconds()
 
 
 def test_without_a_designated_lead_the_category_names_it() -> None:
     decided = classify(REPORTED)
-    assert decided.case.lead == "CGJ"
+    assert decided.case.work.lead == "CGJ"
     assert isinstance(decided.events[0], CaseClassified)
     assert not decided.events[0].designated
 

@@ -71,7 +71,7 @@ def test_an_attempt_is_kept_with_the_case_and_told_to_nobody() -> None:
     assert (first.case.state, first.events) == (State.CHECKED, ())
     assert first.case.state_since == CHECKED.state_since
     second = attempt(first.case, channel=Channel.DOOR, at=LATER)
-    assert second.case.attempts == (
+    assert second.case.work.attempts == (
         Attempt(channel=Channel.PHONE, at=NOW),
         Attempt(channel=Channel.DOOR, at=LATER),
     )
@@ -106,7 +106,7 @@ def test_only_the_clerk_of_the_community_tries() -> None:
 
 def test_three_attempts_on_two_days_are_enough() -> None:
     decided = unreachable(tried([NOW, NOW + timedelta(hours=1), NOW + timedelta(days=1)]))
-    assert (decided.case.state, decided.case.closed_at) == (State.CLOSED, LATER)
+    assert (decided.case.state, decided.case.ending.closed_at) == (State.CLOSED, LATER)
     (event,) = decided.events
     assert isinstance(event, CaseClosed)
     assert (event.closure, event.resolved, event.score) == (Closure.UNREACHABLE, None, None)
@@ -137,13 +137,13 @@ def test_fewer_attempts_or_all_on_one_day_are_not(times: list[datetime]) -> None
 def test_a_day_is_a_day_in_shanghai() -> None:
     midnight = datetime(2026, 3, 2, 16, 0, tzinfo=UTC)
     around = [midnight - timedelta(minutes=2), midnight - timedelta(minutes=1), midnight]
-    assert unreachable(tried(around)).case.closure is Closure.UNREACHABLE
+    assert unreachable(tried(around)).case.ending.closure is Closure.UNREACHABLE
 
 
 def test_attempts_of_an_older_cycle_are_gone() -> None:
     case = tried([NOW, NOW + timedelta(hours=1), NOW + DAY])
     again = return_visit.record_dissatisfied(case, a_bad_answer(), CLERK, now=LATER).case
-    assert (again.attempts, again.cycle) == ((), 2)
+    assert (again.work.attempts, again.work.cycle) == ((), 2)
 
 
 def test_only_the_clerk_of_the_community_gives_up() -> None:
@@ -160,15 +160,18 @@ def test_only_the_clerk_of_the_community_gives_up() -> None:
 
 @pytest.mark.parametrize("escalation", [0, 1])
 def test_a_new_fact_takes_a_closed_case_round_again(escalation: int) -> None:
-    before = a_case(
-        **{name: getattr(CLOSED, name) for name in CLOSED.__struct_fields__} | {"escalation": escalation}
-    )
+    before = CLOSED.with_changes(escalation=escalation)
     decided = reopen(before)
     after = decided.case
-    assert (after.state, after.cycle, after.escalation) == (State.CLASSIFIED, 2, escalation + 1)
-    assert (after.closure, after.score, after.resolved, after.closed_at) == (None, None, None, None)
-    assert (after.order_id, after.handler_id, after.attempts) == (None, None, ())
-    assert (after.due_at, after.due_provisional) == (None, False)
+    assert (after.state, after.work.cycle, after.work.escalation) == (State.CLASSIFIED, 2, escalation + 1)
+    assert (after.ending.closure, after.ending.score, after.ending.resolved, after.ending.closed_at) == (
+        None,
+        None,
+        None,
+        None,
+    )
+    assert (after.work.order_id, after.work.handler_id, after.work.attempts) == (None, None, ())
+    assert (after.work.due_at, after.work.due_provisional) == (None, False)
     (event,) = decided.events
     assert isinstance(event, CaseReopened)
     assert (event.cause, event.escalation, event.cycle) == (ReopenCause.NEW_FACT, escalation + 1, 2)
@@ -180,16 +183,26 @@ def test_a_new_fact_takes_a_closed_case_round_again(escalation: int) -> None:
 def test_the_third_time_it_goes_before_the_conference_and_again_as_another_matter() -> None:
     before = a_case(state=State.CLOSED, escalation=2, cycle=3, closure=Closure.CONFERENCE, closed_at=NOW)
     decided = reopen(before)
-    assert (decided.case.state, decided.case.cycle) == (State.AWAITING_CONFERENCE, 3)
-    assert (decided.case.closed_at, decided.case.closure, decided.case.escalation) == (None, None, 2)
+    assert (decided.case.state, decided.case.work.cycle) == (State.AWAITING_CONFERENCE, 3)
+    assert (decided.case.ending.closed_at, decided.case.ending.closure, decided.case.work.escalation) == (
+        None,
+        None,
+        2,
+    )
     (event,) = decided.events
     assert isinstance(event, CaseEscalated)
     assert (event.escalation, event.conference) == (2, 1)
     again = reopen(
-        a_case(state=State.CLOSED, escalation=2, cycle=3, closed_at=NOW, conferences=decided.case.conferences)
+        a_case(
+            state=State.CLOSED,
+            escalation=2,
+            cycle=3,
+            closed_at=NOW,
+            conferences=decided.case.work.conferences,
+        )
     )
     assert isinstance(again.events[0], CaseEscalated)
-    assert (again.events[0].conference, again.case.conferences) == (2, 2)
+    assert (again.events[0].conference, again.case.work.conferences) == (2, 2)
 
 
 def test_the_reporter_and_the_inspector_reopen_and_nobody_else() -> None:

@@ -86,8 +86,7 @@ def bringing(*received: str) -> Move:
     application = Application(item=ITEM, taken_on=NOW.date(), missing=ITEM.papers)
     record = CaseProceeding(application=application, waits_until=NOW.date())
     return lambda case, who: supply(
-        replace(
-            case,
+        case.with_changes(
             category=ITEM.category,
             stated_traits=traits_of(ITEM.category),
             household="h101",

@@ -2,7 +2,6 @@ import re
 import unicodedata
 from datetime import UTC, datetime, timedelta
 
-import msgspec
 import pytest
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
@@ -10,6 +9,7 @@ from hypothesis import strategies as st
 from chassis.refusal import Invalid
 from services.intake.case.model.case import Case
 from services.intake.case.model.states import State
+from services.intake.case.store.repository import collect_indexed_fields
 from services.intake.search import terms
 from services.intake.search.tags import list_time_tags, split_time_ranges
 from tests.unit.intake.builders import NOW, NUMBER, RESIDENT, a_case
@@ -28,11 +28,11 @@ def a_case_of(text: str, address: str = "") -> Case:
 
 
 def findable(case: Case) -> terms.IndexEntry:
-    return terms.index_entry(terms.indexed_fields(case))
+    return terms.index_entry(collect_indexed_fields(case))
 
 
 def alike(one: Case, other: Case) -> bool:
-    return terms.has_same_index_entry(terms.indexed_fields(one), terms.indexed_fields(other))
+    return terms.has_same_index_entry(collect_indexed_fields(one), collect_indexed_fields(other))
 
 
 def leads_to(case: Case, typed: str) -> bool:
@@ -177,14 +177,14 @@ def test_a_step_that_changes_nothing_decisive_leaves_the_words_alone() -> None:
         {"due_at": NOW},
         {"score": 5, "closed_at": NOW},
     ):
-        assert alike(msgspec.structs.replace(case, **changed), case)
+        assert alike(case.with_changes(**changed), case)
     for changed in (
         {"lead": "ZJJ"},
         {"category": "0301"},
         {"text": "另一处的路灯不亮了。"},
         {"grid": "c01-g02"},
     ):
-        assert not alike(msgspec.structs.replace(case, **changed), case)
+        assert not alike(case.with_changes(**changed), case)
 
 
 @pytest.mark.parametrize(

@@ -54,9 +54,18 @@ def certify(**fields: Any) -> Outcome:
 def test_a_small_matter_is_reported_and_closed_in_one_step() -> None:
     decided = settle()
     case = decided.case
-    assert (case.state, case.closure, case.closed_at) == (State.CLOSED, Closure.SELF, NOW)
-    assert (case.number, case.reported_by, case.reporter_id) == (NUMBER, "grid_worker", an_id("worker"))
-    assert (case.category, case.lead, case.score, case.resolved) == ("0101", None, None, None)
+    assert (case.state, case.ending.closure, case.ending.closed_at) == (State.CLOSED, Closure.SELF, NOW)
+    assert (case.number, case.report.reported_by, case.report.reporter_id) == (
+        NUMBER,
+        "grid_worker",
+        an_id("worker"),
+    )
+    assert (case.classification.category, case.work.lead, case.ending.score, case.ending.resolved) == (
+        "0101",
+        None,
+        None,
+        None,
+    )
     assert [(each.media_id, each.stage) for each in case.documents] == [
         (an_id("before"), "report"),
         (an_id("after"), "result"),
@@ -135,9 +144,9 @@ def test_the_archivist_need_not_wait_the_resident_has_confirmed_it() -> None:
 def test_a_certified_resolution_becomes_a_case_that_is_classified_by_rule() -> None:
     decided = certify()
     case = decided.case
-    assert (case.case_id, case.state, case.lead) == (an_id("case"), State.CLASSIFIED, "CGJ")
-    assert (case.reported_by, case.reporter_id) == ("governance", an_id("dispatcher"))
-    assert (case.channel, case.occurred_at) == (Channel.MEETING, NOW)
+    assert (case.case_id, case.state, case.work.lead) == (an_id("case"), State.CLASSIFIED, "CGJ")
+    assert (case.report.reported_by, case.report.reporter_id) == ("governance", an_id("dispatcher"))
+    assert (case.report.channel, case.report.occurred_at) == (Channel.MEETING, NOW)
     first, second = decided.events
     assert isinstance(first, CaseReported)
     assert (first.reported_by, first.channel) == ("governance", "meeting")
@@ -152,7 +161,7 @@ def test_a_certified_resolution_becomes_a_case_that_is_classified_by_rule() -> N
 
 
 def test_its_text_refers_to_the_resolution_without_an_id() -> None:
-    text = certify().case.text
+    text = certify().case.report.text
     assert text.startswith(DECIDED_WORK)
     assert str(an_id("resolution")) not in text
 

@@ -38,10 +38,10 @@ def test_the_second_case_has_the_reporter_the_time_and_the_evidence_of_the_first
     case = reported(category=None, text=BOTH, evidence=(a_photo(),)).case
     first, second = (decided.case for decided in split(case))
     assert (second.case_id, second.number, second.state) == (an_id("second"), NUMBER, State.REPORTED)
-    assert second.text == "另外小区南门的井盖也坏了，走路会踩空。"
+    assert second.report.text == "另外小区南门的井盖也坏了，走路会踩空。"
     same = ("reporter_id", "reported_at", "occurred_at", "channel", "community", "grid", "point", "documents")
     assert {name: getattr(second, name) for name in same} == {name: getattr(case, name) for name in same}
-    assert (first.text, first.state, first.documents) == (BOTH, State.REPORTED, case.documents)
+    assert (first.report.text, first.state, first.documents) == (BOTH, State.REPORTED, case.documents)
 
 
 def test_both_cases_know_of_each_other() -> None:

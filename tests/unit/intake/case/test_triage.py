@@ -78,8 +78,8 @@ def test_who_has_seen_an_older_version_is_refused_and_who_has_seen_this_one_is_n
 @pytest.mark.parametrize("case", [REPORTED, ASKED])
 def test_the_reporter_withdraws_what_is_not_classified_yet(case: Case) -> None:
     decided = withdraw(case)
-    assert (decided.case.state, decided.case.aside_at) == (State.CANCELLED, LATER)
-    assert decided.case.cancelled_for is CancelCause.WITHDRAWN
+    assert (decided.case.state, decided.case.ending.aside_at) == (State.CANCELLED, LATER)
+    assert decided.case.ending.cancelled_for is CancelCause.WITHDRAWN
     (event,) = decided.events
     assert isinstance(event, CaseCancelled)
     assert event.cause is CancelCause.WITHDRAWN
@@ -99,7 +99,7 @@ def test_nobody_else_withdraws_and_nobody_an_anonymous_case(by: Principal) -> No
 
 def test_a_question_waits_two_working_days_for_its_answer() -> None:
     decided = ask()
-    assert (decided.case.state, decided.case.question) == (State.AWAITING_REPORTER, QUESTION)
+    assert (decided.case.state, decided.case.report.question) == (State.AWAITING_REPORTER, QUESTION)
     (event,) = decided.events
     assert isinstance(event, CaseReporterAsked)
     assert event.due_at == DUE
@@ -109,7 +109,7 @@ def test_a_question_waits_two_working_days_for_its_answer() -> None:
 
 def test_a_second_question_takes_the_place_of_the_first_and_of_its_answer() -> None:
     again = ask(answer().case, question="请问是东侧的还是西侧的那一盏？").case
-    assert (again.question, again.answer) == ("请问是东侧的还是西侧的那一盏？", None)
+    assert (again.report.question, again.report.answer) == ("请问是东侧的还是西侧的那一盏？", None)
 
 
 def test_nobody_can_be_asked_about_an_anonymous_case() -> None:
@@ -131,7 +131,7 @@ def test_a_question_has_1_to_5000_characters(question: str, refusal: type[Refusa
 
 def test_an_answer_takes_the_case_back_to_be_classified() -> None:
     decided = answer(evidence=(a_photo("which"),))
-    assert (decided.case.state, decided.case.answer) == (State.REPORTED, ANSWER)
+    assert (decided.case.state, decided.case.report.answer) == (State.REPORTED, ANSWER)
     assert [each.stage for each in decided.case.documents] == ["report"]
     (event,) = decided.events
     assert isinstance(event, CaseReporterAnswered)
@@ -175,7 +175,7 @@ def test_what_nobody_answers_is_given_up_from_the_first_overdue_moment() -> None
     assert triage.give_up(ASKED, a_wait(), now=DUE) is None
     decided = triage.give_up(ASKED, a_wait(), now=DUE + timedelta(microseconds=1))
     assert decided is not None
-    assert (decided.case.state, decided.case.cancelled_for) == (State.CANCELLED, CancelCause.NO_ANSWER)
+    assert (decided.case.state, decided.case.ending.cancelled_for) == (State.CANCELLED, CancelCause.NO_ANSWER)
     (event,) = decided.events
     assert isinstance(event, CaseCancelled)
     assert event.cause is CancelCause.NO_ANSWER
@@ -193,8 +193,8 @@ def test_a_late_answer_counts_until_it_is_given_up() -> None:
 def test_a_refusal_names_the_reason_and_the_lawful_channel() -> None:
     decided = refuse()
     case = decided.case
-    assert (case.state, case.aside_at) == (State.REFUSED, LATER)
-    assert (case.refusal, case.lawful_channel) == (RefusalReason.IN_COURT, LawfulChannel.COURT)
+    assert (case.state, case.ending.aside_at) == (State.REFUSED, LATER)
+    assert (case.ending.refusal, case.ending.lawful_channel) == (RefusalReason.IN_COURT, LawfulChannel.COURT)
     (event,) = decided.events
     assert isinstance(event, CaseRefused)
     assert (event.reason, event.channel) == (RefusalReason.IN_COURT, LawfulChannel.COURT)

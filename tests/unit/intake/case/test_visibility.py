@@ -98,7 +98,7 @@ def test_a_place_without_the_role_gives_no_visibility() -> None:
 
 def test_the_lead_and_the_co_handlers_handle_a_case() -> None:
     shared = a_case(lead="CGJ", co_handlers=("SCJ",))
-    assert [shared.handled_by(code) for code in ("CGJ", "SCJ", "ZJJ")] == [True, True, False]
+    assert [shared.work.handled_by(code) for code in ("CGJ", "SCJ", "ZJJ")] == [True, True, False]
     assert get_department(OFFICER) == "CGJ"
     assert get_department(somebody("x", "clerk", department="CGJ")) is None
 
@@ -107,8 +107,8 @@ def test_a_view_says_the_place_only_exactly_and_never_the_reporter() -> None:
     rough = build_view(CASE, OPERATOR, Disclosure(), CaseExtras())
     assert (rough.address, rough.point, rough.mine) == (None, None, False)
     own = build_view(CASE, RESIDENT, Disclosure(exactly=True), CaseExtras())
-    assert (own.address, own.point, own.mine) == (CASE.address, CASE.point, True)
-    assert str(CASE.reporter_id) not in repr(own)
+    assert (own.address, own.point, own.mine) == (CASE.place.address, CASE.place.point, True)
+    assert str(CASE.report.reporter_id) not in repr(own)
 
 
 def test_whoever_supports_a_case_gets_neither_its_words_nor_its_pictures_nor_its_address() -> None:
@@ -121,7 +121,7 @@ def test_whoever_supports_a_case_gets_neither_its_words_nor_its_pictures_nor_its
     assert (seen.text, seen.supporters, seen.mine) == ("", 2, False)
     assert (seen.address, seen.point, seen.question, seen.answer) == (None, None, None, None)
     assert (seen.evidence, seen.withheld) == ((), True)
-    assert str(case.reporter_id) not in repr(seen)
+    assert str(case.report.reporter_id) not in repr(seen)
     inside = build_view(case, RESIDENT, Disclosure(exactly=True), CaseExtras())
     assert (inside.question, inside.answer, len(inside.evidence)) == (QUESTION, ANSWER, 3)
 

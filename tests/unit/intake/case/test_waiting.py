@@ -117,7 +117,7 @@ def test_a_reminder_is_told_and_written_down_and_moves_nothing() -> None:
     case, wait = a_case(state=State.ANSWERED), waiting(State.ANSWERED)
     at = wait.yellow_at
     decided = remind(case, wait, Card.YELLOW, now=at)
-    assert decided.case == msgspec.structs.replace(case, updated_at=at, version=3, emitted=3)
+    assert decided.case == case.with_changes(updated_at=at, version=3, emitted=3)
     (event,) = decided.events
     assert isinstance(event, CaseReminded)
     assert (event.state, event.waits_for, event.card) == ("answered", "grid_worker", Card.YELLOW)

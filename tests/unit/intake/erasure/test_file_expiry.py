@@ -38,7 +38,7 @@ EARLIER = NOW - timedelta(days=1)
 def test_only_an_uncontested_archived_case_gives_up_its_files(change):
     ordinary = a_case(state=State.ARCHIVED, archived_at=EARLIER)
     assert not needs_files(ordinary, before=NOW)
-    assert needs_files(replace(ordinary, **change), before=NOW)
+    assert needs_files(ordinary.with_changes(**change), before=NOW)
 
 
 def test_an_applicants_papers_expire_even_if_she_has_withdrawn():
@@ -46,4 +46,4 @@ def test_an_applicants_papers_expire_even_if_she_has_withdrawn():
     withdrawn = a_case(state=State.CANCELLED, aside_at=EARLIER, proceeding=record)
     assert not needs_files(withdrawn, before=NOW)
     assert needs_files(withdrawn, before=EARLIER)
-    assert needs_files(replace(withdrawn, state=State.REPORTED, aside_at=None), before=NOW)
+    assert needs_files(withdrawn.with_changes(state=State.REPORTED, aside_at=None), before=NOW)

@@ -4,7 +4,6 @@ from datetime import timedelta
 from typing import Any
 
 import pytest
-from msgspec.structs import replace
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, Invalid
@@ -69,7 +68,7 @@ def test_an_agreement_waits_a_week_for_somebody_else_to_follow_it_up() -> None:
 
 def test_a_conclusion_ends_with_its_cycle_or_its_order() -> None:
     broken = followed_up(agreed(), holds=False, text="没有修")
-    assert (broken.cycle, broken.conclusion) == (2, None)
+    assert (broken.work.cycle, broken.conclusion) == (2, None)
     assert after_facts(concluded(a_dispute()), WorkOrderReturned).conclusion is None
 
 
@@ -108,7 +107,7 @@ def an_agreement(case: Case, **fields: Any) -> ConcludeCase:
 
 @pytest.mark.parametrize("changes", [{"confidential_by": By.REPORTER}, {"state": State.ANSWERED}])
 def test_an_agreement_needs_consent_even_if_its_parties_cannot_be_named(changes: dict[str, Any]) -> None:
-    case = replace(a_dispute(), **changes)
+    case = a_dispute().with_changes(**changes)
     with pytest.raises(Invalid):
         check_conclusion(case, an_agreement(case))
     check_conclusion(case, an_agreement(case, consented=True))
@@ -124,5 +123,5 @@ def test_the_parties_of_a_former_dispute_are_not_shown_as_applicants() -> None:
     party = CasePerson(person_id=an_id("party"), part=PersonPart.PARTY)
     case = a_case(category="0804", proceeding=CaseProceeding(persons=(party,)))
     assert list_visible_parties(case, CLERK, department_name="", is_responsible=False).person_ids == (
-        case.reporter_id,
+        case.report.reporter_id,
     )

@@ -4,8 +4,8 @@ import pytest
 
 from contracts.vocabulary import Point
 from services.distance import compute_bounding_box, measure_distance_m
-from services.intake.case.model.case import Case
-from services.intake.search.similarity import LATELY, DraftReport, find_best_matches
+from services.intake.case.model.case import Case, copy_fields
+from services.intake.search.similarity import LATELY, DraftReport, OpenCase, find_best_matches
 from services.intake.search.wording import Rarity, TextComparer
 from tests.unit.intake.builders import LAMP_POST, NOW, a_case, an_id
 
@@ -19,9 +19,10 @@ def beside(metres: float) -> Point:
 
 
 def numbers(cases: list[Case], sketch: DraftReport) -> list[str]:
+    compared = [OpenCase(**copy_fields(each, OpenCase._fields)) for each in cases]
     return [
         each.case.number
-        for each in find_best_matches(cases, sketch, comparer=TextComparer(Rarity()), now=NOW, limit=5)
+        for each in find_best_matches(compared, sketch, comparer=TextComparer(Rarity()), now=NOW, limit=5)
     ]
 
 

@@ -22,14 +22,14 @@ RESIDENTS = Residents(KNOWN, persons=3_000, in_community=1_000)
 def test_a_case_at_a_flat_names_somebody_who_lives_there() -> None:
     random, homes = Random(0), {derive_person_id(n): home for n, home in enumerate(RESIDENTS.homes)}
     cases = [RESIDENTS.name_in(each, random) for each in Reports(2_000, KNOWN, until=datetime.now(UTC))]
-    at_flats = [each for each in cases if each.household]
-    assert {each.has_papers for each in at_flats if each.community == COMMUNITY} == {True, False}
+    at_flats = [each for each in cases if each.place.household]
+    assert {each.has_papers for each in at_flats if each.place.community == COMMUNITY} == {True, False}
     for case in at_flats:
-        assert case.reporter_id is not None
-        assert case.building is not None
-        home = homes[case.reporter_id]
-        assert (case.grid, case.building.code) == (home.grid, home.building.code)
-        assert case.household == home.household.code
+        assert case.report.reporter_id is not None
+        assert case.place.building is not None
+        home = homes[case.report.reporter_id]
+        assert (case.place.grid, case.place.building.code) == (home.grid, home.building.code)
+        assert case.place.household == home.household.code
 
 
 def test_every_grid_of_the_community_has_a_home_to_open_and_a_name_to_search() -> None:
