@@ -209,13 +209,23 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
         """
         return STAND_INS.get(role, role) if role == self.accused_role else role
 
+    def accuses(self, roles: AbstractSet[str], department: str | None) -> bool:
+        """Return whether somebody with these roles, or in this department, may be the accused."""
+        return self.accused_role in roles or (
+            department is not None and department == self.accused_department
+        )
+
+    def excludes(self, roles: AbstractSet[str], department: str | None) -> bool:
+        """Return whether somebody is kept from the case although their department handles it."""
+        return self.accuses(roles, department) and not self.rescue
+
     def roles_of(self, held: AbstractSet[str], department: str | None = None) -> frozenset[str]:
         """Return the effective roles in this case of somebody who holds the roles `held`.
 
         Somebody who is accused has no roles in the case. A stand-in also gets the role of the accused.
         """
         accused = self.accused_role
-        if accused in held or (department is not None and department == self.accused_department):
+        if self.accuses(held, department):
             return frozenset()
         roles = frozenset(held) - (STAFF - self.rules.sees)
         return roles | {accused} if accused is not None and self.acting(accused) in roles else roles

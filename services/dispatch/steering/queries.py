@@ -24,8 +24,8 @@ from contracts.vocabulary import Role
 from services.dispatch.work_order import reads
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import supervision, work_order, work_order_case
-from services.dispatch.work_order.visibility import SEES_DISTRICT
 from services.dispatch.work_order.work_order import get_working_unit, require_party
+from services.visibility import SEES_DISTRICT
 
 _NOTES = sa.text("""
 SELECT note_id, at, author, text FROM work_order_note WHERE case_id = :case_id AND unit = :unit

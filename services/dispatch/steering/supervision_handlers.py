@@ -32,7 +32,7 @@ from services.dispatch.work_order.lifecycle import By
 from services.dispatch.work_order.persistence import StepInfo, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
-from services.restrictions import adjust_roles
+from services.visibility import adjust_roles
 from services.wording import fit_text
 
 _HELD_BY = sa.text("SELECT case_id FROM supervision WHERE supervisor = :supervisor AND ended_at IS NULL")

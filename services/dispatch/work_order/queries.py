@@ -38,15 +38,10 @@ from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State, Step
 from services.dispatch.work_order.offering import is_designated_after
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.visibility import (
-    SEES_DISTRICT,
-    build_view,
-    filter_history,
-    may_read,
-    may_see,
-)
+from services.dispatch.work_order.visibility import build_view, filter_history, may_read, may_see
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import UnknownDepartment
+from services.visibility import SEES_DISTRICT
 
 MAX_PAGE_SIZE = 100
 

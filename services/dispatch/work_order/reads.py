@@ -14,8 +14,8 @@ from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_val
 from chassis.principal import Principal
 from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
-from contracts.procedures import PROCEDURES, CaseAudience, Procedure
-from contracts.vocabulary import Evidence, Role
+from contracts.procedures import CaseAudience, Procedure
+from contracts.vocabulary import Evidence
 from services.danger_order import build_rank
 from services.dispatch.responsibility.repository import select_categories_in
 from services.dispatch.work_order.lifecycle import State
@@ -29,6 +29,7 @@ from services.dispatch.work_order.models import (
 )
 from services.dispatch.work_order.party import Waiting
 from services.dispatch.work_order.work_order import WorkOrder
+from services.visibility import RestrictionColumns, get_visibility, is_not_hidden_from
 
 _order, _case, _part = work_order.alias("o"), work_order_case.alias("c"), work_order_part.alias("p")
 _latest = work_order.alias("latest")
@@ -323,26 +324,23 @@ _WAS_GIVEN_AS_COMPLAINT = _order.c.procedure == inline(Procedure.COMPLAINT)
 _IS_COMPLAINT = sa.func.coalesce(_case.c.is_complaint, _WAS_GIVEN_AS_COMPLAINT) | (
     text_at(_RESTRICTION, "procedure") == inline(Procedure.COMPLAINT)
 ).is_(sa.true())
-_IS_HIDDEN = _IS_COMPLAINT | (text_at(_RESTRICTION, "audience") == inline(CaseAudience.HIDDEN))
-_IS_RESCUE = (text_at(_RESTRICTION, "rescue") == inline("true")).is_(sa.true())
+_RESTRICTION_COLUMNS = RestrictionColumns(
+    (_IS_COMPLAINT | (text_at(_RESTRICTION, "audience") == inline(CaseAudience.HIDDEN))).is_(sa.true()),
+    text_at(_RESTRICTION, "rescue") == inline("true"),
+    text_at(_RESTRICTION, "accused_role"),
+    text_at(_RESTRICTION, "accused_department"),
+)
 # A department that had the case before it turned out to be a complaint may be the accused.
 _WAS_GIVEN_AS_IT_IS = _WAS_GIVEN_AS_COMPLAINT | ~_IS_COMPLAINT
 
 
 def _is_visible_to(reader: Principal, department: str | None) -> Condition:
     """Build the condition that leaves out hidden orders, as `visibility.may_see` does."""
-    is_party = sa.true() if department is not None and department == reader.department else sa.false()
-    sees_complaints = reader.has(*PROCEDURES[Procedure.COMPLAINT].sees - {Role.HOTLINE})
-    own_department = sa.literal(reader.department, sa.Text)
-    return sa.or_(
-        _IS_HIDDEN.is_not(sa.true()),
-        sa.and_(is_party, _IS_RESCUE),
-        sa.and_(
-            sa.true() if sees_complaints else sa.and_(is_party, _WAS_GIVEN_AS_IT_IS),
-            equals_any(text_at(_RESTRICTION, "accused_role"), sorted(reader.roles)).is_not(sa.true()),
-            (text_at(_RESTRICTION, "accused_department") == own_department).is_not(sa.true()),
-        ),
+    is_party = (
+        _WAS_GIVEN_AS_IT_IS if department is not None and department == reader.department else sa.false()
     )
+    visibility = msgspec.structs.replace(get_visibility(reader), department=reader.department)
+    return is_not_hidden_from(visibility, _RESTRICTION_COLUMNS, is_call=sa.false(), is_handler=is_party)
 
 
 def _fetch_details(connection: Connection, query: Query, **params: object) -> list[OrderDetails]:

@@ -13,10 +13,9 @@ from services.dispatch.work_order.decision import get_due_time, is_open_to
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.party import Party
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder, find_own_party, limit_roles_for_order
+from services.dispatch.work_order.work_order import WorkOrder, find_own_party
+from services.visibility import SEES_COMMUNITY, SEES_DISTRICT, AccessScope, get_visibility
 
-SEES_DISTRICT = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR)
-_SEES_COMMUNITY = (Role.CLERK, Role.COMMITTEE)
 _CONTACT_NOTE = ("contact_note",)
 _CONTACT = ("contact_channel", "contact_at", *_CONTACT_NOTE)
 
@@ -26,28 +25,35 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
     order = found.order
     if order.sandbox:
         return principal.has(Role.DISPATCHER) or find_own_party(principal, order) == SANDBOX
-    principal = limit_roles_for_order(order, principal)
-    return (
-        principal.has(*SEES_DISTRICT)
-        or (principal.has(*_SEES_COMMUNITY) and order.community in principal.communities)
-        or (principal.has(Role.GRID_WORKER) and order.grid in principal.grids)
-        or find_own_party(principal, order) is not None
-        or (found.reporter_id is not None and principal.account == found.reporter_id)
-    )
+    return find_own_party(principal, order) is not None or get_visibility(principal).sees(_build_scope(found))
 
 
 def may_read(principal: Principal, found: OrderDetails) -> bool:
     """Return whether a caller who sees an order may also read its results and other texts."""
     order, access = found.order, found.order.restriction
     readers = CENTRE | {Role.HOTLINE} if access.keeps_result_at_centre(order.urgency) else access.rules.reads
-    is_reporter = found.reporter_id is not None and principal.account == found.reporter_id
-    return principal.has(*readers) or is_reporter or find_own_party(principal, order) is not None
+    # Only intake knows which calls the hotline took, so the gateway asks it first.
+    reads = get_visibility(principal).narrow_to(readers).sees(_build_scope(found, is_call=True))
+    return reads or find_own_party(principal, order) is not None
+
+
+def _build_scope(found: OrderDetails, *, is_call: bool = False) -> AccessScope:
+    order = found.order
+    return AccessScope(
+        grid=order.grid,
+        community=order.community,
+        case_id=order.case_id,
+        reported_at=order.offered_at,
+        reporter_id=found.reporter_id,
+        is_call=is_call,
+        restriction=order.restriction,
+    )
 
 
 def sees_party(principal: Principal, order: WorkOrder, party: str) -> bool:
     """Return whether the caller may see a party's part; a co-handler sees only its own."""
     own = find_own_party(principal, order)
-    return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT, *_SEES_COMMUNITY)
+    return own in (None, order.lead, party) or principal.has(*SEES_DISTRICT, *SEES_COMMUNITY)
 
 
 def build_view(principal: Principal, found: OrderDetails) -> OrderView:
@@ -97,7 +103,7 @@ def filter_history(
         entries = [_hide_details(each, ("account",)) for each in entries]
     if own == order.lead or principal.has(*SEES_DISTRICT):
         return tuple(entries)
-    is_staff = principal.has(*_SEES_COMMUNITY, Role.GRID_WORKER) and not order.restriction.confidential
+    is_staff = principal.has(*SEES_COMMUNITY, Role.GRID_WORKER) and not order.restriction.confidential
     hidden = _CONTACT_NOTE if own is None else _CONTACT
     return tuple(
         each if is_staff or each.department == own else _hide_details(each, hidden)

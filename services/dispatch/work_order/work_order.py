@@ -14,7 +14,7 @@ from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, FormerLead, Party, Request, Waiting
-from services.restrictions import adjust_roles
+from services.visibility import adjust_roles
 
 
 class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
@@ -180,11 +180,8 @@ def find_own_party(principal: Principal, order: WorkOrder) -> str | None:
     """Return the caller's department if it is a party to the order, or None."""
     code, access = principal.department_at(order.community), order.restriction
     # Whoever had a case before it turned out to be a complaint may be the accused.
-    is_accused = (
-        code is not None and code == access.accused_department
-    ) or access.accused_role in principal.roles
     had_it_before = access.is_complaint and order.procedure is not Procedure.COMPLAINT
-    if had_it_before or (is_accused and not access.rescue):
+    if had_it_before or access.excludes(principal.roles, code):
         return None
     return code if code in order.departments else None
 

@@ -15,11 +15,11 @@ from contracts.categories import Flag
 from contracts.intake.queries import GetProcedureCounts
 from contracts.intake.views.review import ProcedureCounts
 from contracts.procedures import AGREEMENTS, CENTRE, Finding, Procedure
-from services.intake.case.access.authority import get_visibility
 from services.intake.case.model.expressions import IS_CONFIDENTIAL, PROCEDURE, has_flag
 from services.intake.case.model.states import State
 from services.intake.case.model.tables import cases
 from services.intake.figures.review import check_period
+from services.visibility import get_visibility
 
 c = cases.c
 

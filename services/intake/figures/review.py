@@ -14,13 +14,13 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ReviewPeriod
 from contracts.intake.views.review import PeriodReview, ReviewedGroup, Share
-from services.intake.case.access.authority import get_visibility
 from services.intake.case.model.states import Step
 from services.intake.figures import reads
 from services.intake.figures.formulas import OVERALL, REPORTED, Figure, compute_ratio, get_formula
 from services.intake.figures.households import count_households
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
+from services.visibility import get_visibility
 
 MAX_DAYS = 366
 _SCOPES = (Scope.DISTRICT, Scope.CATEGORY, Scope.COMMUNITY, Scope.DEPARTMENT)

@@ -14,9 +14,7 @@ from contracts.intake.views.cases import CaseView, Channel, CityTicket
 from contracts.intake.views.ticket_returns import CityReturn, LinkedTicket
 from services.intake.case.access.disclosure import (
     Access,
-    Disclosure,
-    find_department_disclosure,
-    find_disclosure,
+    find_any_disclosure,
     find_merged_disclosure,
     hide_unreadable,
 )
@@ -48,7 +46,10 @@ def add_tickets(connection: Connection, view: CaseView, case: Case, principal: P
     """Return a view with the case's ticket, the returns that it has to deal with, and its linked cases."""
     is_call = case.report.channel is Channel.HOTLINE
     # With the city's number, another resident could ask the city who has called.
-    if not (is_call or case.work.city_due_at or view.supporters) or _find_own(principal, case) is None:
+    if (
+        not (is_call or case.work.city_due_at or view.supporters)
+        or find_any_disclosure(principal, case) is None
+    ):
         return view
     return replace(
         view,
@@ -58,17 +59,15 @@ def add_tickets(connection: Connection, view: CaseView, case: Case, principal: P
     )
 
 
-def _find_own(principal: Principal, case: Case) -> Disclosure | None:
-    return find_disclosure(principal, case) or find_department_disclosure(principal, case)
-
-
 def _list_returns(connection: Connection, case: Case, principal: Principal) -> Iterator[CityReturn]:
     rows = connection.execute(_RETURNED, {"case_id": case.case_id}).all()
     found = reads.find_cases(connection, [each.case_id for each in rows]) if rows else {}
     for row in rows:
         own = found[row.case_id]
         is_merged = own.case_id != case.case_id
-        disclosure = find_merged_disclosure(principal, own, case) if is_merged else _find_own(principal, own)
+        disclosure = (
+            find_merged_disclosure(principal, own, case) if is_merged else find_any_disclosure(principal, own)
+        )
         if disclosure is not None and disclosure.access is not Access.PROGRESS:
             said = hide_unreadable(own, disclosure).report.additions[row.addition :]
             yield CityReturn(ticket=row.number, at=row.at, times=row.times, text=said[0].text if said else "")
@@ -80,7 +79,7 @@ def _list_links(connection: Connection, case_id: UUID, principal: Principal) -> 
     found = reads.find_cases(connection, [each["case_id"] for each in rows]) if rows else {}
     for row in rows:
         other = found[row["case_id"]]
-        disclosure = _find_own(principal, other)
+        disclosure = find_any_disclosure(principal, other)
         if disclosure is not None and disclosure.access in {Access.ORIGINAL, Access.MASKED}:
             yield LinkedTicket(number=other.number, **row)
 

@@ -27,13 +27,14 @@ from contracts.intake.views.hotline import (
     HistoryReceipt,
     normalise_ticket_number,
 )
-from contracts.procedures import PROCEDURES, Procedure
+from contracts.procedures import PROCEDURES, UNRESTRICTED, Procedure
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_location_visibility, get_visibility, keep_reading_roles
+from services.intake.case.access.authority import get_location_visibility
 from services.intake.hotline.private_subjects import PRIVATE_SUBJECT
 from services.intake.reference.meanings import FIRST_MEANING, index_meanings
 from services.intake.reference.repository import CategoryStore
 from services.intake.search.terms import list_index_keys, normalise, parse_search
+from services.visibility import get_visibility
 
 MAX_RESULTS = 50
 metadata = sa.MetaData()
@@ -143,8 +144,8 @@ def search_history(database: Database, principal: Principal, query: FindHistory)
 
     The hotline searches the whole district. Raises: Forbidden, Invalid.
     """
-    principal = keep_reading_roles(principal)
-    sees, places = get_visibility(principal), get_location_visibility(principal)
+    readers = UNRESTRICTED.rules.reads
+    sees, places = get_visibility(principal).narrow_to(readers), get_location_visibility(principal)
     if not (sees.district or sees.calls or sees.community):
         raise Forbidden
     terms = parse_search(query.q)

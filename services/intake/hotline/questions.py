@@ -32,7 +32,6 @@ from contracts.intake.views.hotline import (
     QuestionReceipt,
 )
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import COMMUNITY
 from services.intake.case.handlers import loop as handlers
 from services.intake.case.model.errors import PhoneWithheld, ReporterUnknown
 from services.intake.case.model.validation import clean_text
@@ -107,7 +106,7 @@ def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt
         question_id=command.question_id,
         at=uow.now,
         by=require_account_id(principal),
-        community=None if principal.has(Role.HOTLINE) else principal.scope[COMMUNITY],
+        community=None if principal.has(Role.HOTLINE) else principal.scope["community"],
         caller=command.caller,
         text=text,
         answer=reply,

@@ -16,7 +16,6 @@ from contracts.intake.commands.hotline import ConfirmReplies
 from contracts.intake.views.ticket_replies import ReplyReceipts
 from contracts.todos import TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_visibility
 from services.intake.case.lists.desks import build_listing
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.states import State
@@ -25,6 +24,7 @@ from services.intake.case.model.validation import clean_text
 from services.intake.case.queries.todos import select_cases
 from services.intake.hotline.reply_repository import Replies, Reply, load_records, replies, select_standings
 from services.intake.hotline.tickets import UNFINISHED, Tickets, build_views, tickets
+from services.visibility import get_visibility
 
 # Held until the commit, so that a reader who has seen a sequence has seen all lower ones.
 _ALONE = sa.text("SELECT pg_advisory_xact_lock(hashtext('ticket replies'))")

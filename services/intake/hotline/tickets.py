@@ -34,7 +34,6 @@ from contracts.intake.views.hotline import (
 from contracts.intake.views.ticket_returns import ReturnOutcome, ReturnStanding
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_visibility
 from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
     Access,
@@ -53,6 +52,7 @@ from services.intake.case.steps.later_danger import is_live
 from services.intake.case.store import reads
 from services.intake.case.store.saving import load_for_command
 from services.intake.hotline.deadlines import advance_deadline
+from services.visibility import get_visibility
 
 metadata = sa.MetaData()
 

@@ -10,7 +10,6 @@ from chassis.features import SelectedTodos
 from chassis.principal import Principal
 from contracts.todos import TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_visibility
 from services.intake.case.lists.desks import build_listing
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.tables import cases
@@ -18,6 +17,7 @@ from services.intake.case.queries.todos import select_cases
 from services.intake.hotline.replies import select_replied
 from services.intake.hotline.tickets import UNFINISHED, tickets
 from services.todos import NOW
+from services.visibility import get_visibility
 
 # Until then, there is nothing for the hotline to chase.
 _NOTICE = timedelta(days=1)

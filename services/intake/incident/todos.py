@@ -11,18 +11,18 @@ from chassis.features import ListedTodos, SelectedTodos
 from chassis.principal import Principal
 from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_visibility
+from services.intake.case.access.conditions import may_read_original
 from services.intake.case.lifecycle.guards import REOPENING_PERIOD
-from services.intake.case.lists.conditions import is_read_by
 from services.intake.case.lists.desks import build_listing
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.expressions import IS_WITHHELD
 from services.intake.case.model.tables import cases, merged_answer
 from services.intake.case.queries.todos import select_cases
-from services.intake.incident.answers.queries import HAS_CALLER, may_call
+from services.intake.incident.answers.queries import HAS_CALLER
 from services.intake.incident.answers.repository import UNANSWERED
 from services.intake.incident.waits import LIMITS, Wait, list_waits
 from services.todos import NOW, build_todo
+from services.visibility import get_visibility
 
 # Staff who take a report without a caller are its reporter themselves.
 _CAN_BE_RUNG = cases.c.reporter_id.is_not(None) & json_at(cases.c.interests, "reporter_roles", 0).is_(None)
@@ -44,7 +44,7 @@ def _select(principal: Principal) -> Iterator[Query]:
         count=sa.func.nullif(sa.func.jsonb_array_length(_ASKED.c.attempts), inline(0)),
     )
     query = query.join(_ASKED, _ASKED.c.case_id == cases.c.case_id)
-    query = query.where(HAS_CALLER, _CAN_BE_RUNG, may_call(principal), is_read_by(principal.roles))
+    query = query.where(HAS_CALLER, _CAN_BE_RUNG, may_read_original(get_visibility(principal)))
     yield query if principal.has(Role.HOTLINE, Role.CLERK) else query.where(IS_WITHHELD)
 
 

@@ -14,7 +14,6 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.intake.queries import GetOverview
 from contracts.intake.views.figures import GroupCount, Overview, PeriodCount, RankedGroup, StepCount
-from services.intake.case.access.authority import get_visibility
 from services.intake.case.model.states import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
 from services.intake.figures.formulas import OVERDUE, Figure, compute_ratio, rank_groups
@@ -26,6 +25,7 @@ from services.intake.overview import reads
 from services.intake.overview.following import refresh_current_cases
 from services.intake.overview.models import current
 from services.intake.overview.reads import CaseCounts, ReportCounts
+from services.visibility import Visibility, get_visibility
 
 DAYS, MONTHS, MOVES = 30, 12, 8
 A_DAY = timedelta(days=1)
@@ -44,7 +44,7 @@ def get_overview(database: Database, principal: Principal, query: GetOverview) -
         now = cell_now(connection)
         if query.community is None:
             return compute_overview(connection, now=now)
-        return _compute_community_overview(connection, query.community, principal.roles, now=now)
+        return _compute_community_overview(connection, query.community, get_visibility(principal), now=now)
 
 
 def compute_overview(connection: Connection, *, now: datetime) -> Overview:
@@ -70,11 +70,11 @@ def compute_overview(connection: Connection, *, now: datetime) -> Overview:
 
 
 def _compute_community_overview(
-    connection: Connection, community: str, roles: frozenset[str], *, now: datetime
+    connection: Connection, community: str, visibility: Visibility, *, now: datetime
 ) -> Overview:
     """Compute a community's overview. It must not betray a complaint to the staff whom it is hidden from."""
     tomorrow = to_local_day(now) + A_DAY
-    conditions = (current.c.community == community, reads.is_current_case_shown_to(roles))
+    conditions = (current.c.community == community, reads.is_current_case_visible(visibility))
     standing = reads.count_by_group(connection, *conditions, now=now, tomorrow=get_day_start(tomorrow))
     return Overview(
         at=now,

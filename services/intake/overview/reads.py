@@ -10,7 +10,7 @@ from sqlalchemy import Connection
 from chassis.data.sql import Condition, Query, equals_any, fetch_values, inline, text_at
 from contracts.intake.views.danger import LiveDanger
 from contracts.intake.views.figures import Movement
-from services.intake.case.lists.conditions import is_shown_to
+from services.intake.case.access.conditions import is_visible
 from services.intake.case.model import tables
 from services.intake.case.model.expressions import (
     DANGER_RANK,
@@ -26,6 +26,7 @@ from services.intake.figures import models as figures
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 from services.intake.overview.models import current
 from services.intake.reference.meanings import FIRST_MEANING
+from services.visibility import Visibility
 
 # A seal is written with the step, and put into the log a few seconds later.
 _ARCHIVED = sa.text("""
@@ -131,14 +132,10 @@ def _select_counts(conditions: Iterable[Condition], *, now: datetime, tomorrow: 
     return sa.select(*groups, *sums).group_by(sa.func.grouping_sets(*groups))
 
 
-def is_current_case_shown_to(roles: frozenset[str]) -> Condition:
-    """Return the condition that a row of the current cases is not hidden from staff with these roles."""
-    return (
-        sa.select(is_shown_to(roles))
-        .where(c.case_id == current.c.case_id)
-        .correlate(current)
-        .scalar_subquery()
-    )
+def is_current_case_visible(visibility: Visibility) -> Condition:
+    """Return the condition that the caller sees a row of the current cases."""
+    query = sa.select(is_visible(visibility)).select_from(tables.cases).where(c.case_id == current.c.case_id)
+    return query.correlate(current).scalar_subquery()
 
 
 def count_archived(connection: Connection) -> int:

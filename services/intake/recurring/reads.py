@@ -21,13 +21,13 @@ from chassis.refusal import Invalid, NotFound
 from contracts.intake.recurring_queries import ListRecurringProblems
 from contracts.intake.views.recurring import ProblemSummary
 from contracts.limits import EXCERPT_CHARACTERS
-from contracts.procedures import Procedure
-from services.intake.case.access.authority import get_visibility, keep_reading_roles
+from contracts.procedures import UNRESTRICTED, Procedure
 from services.intake.case.lifecycle.time_limits import compute_conference_due
 from services.intake.case.model.expressions import PROCEDURE
 from services.intake.case.model.tables import cases
 from services.intake.recurring.problem import MIN_CASES, PERIOD
 from services.intake.recurring.repository import ELIGIBLE, IS_CENTRE, load_eligibility_params, problems
+from services.visibility import get_visibility
 
 _EXCERPT_CHARACTERS = sa.bindparam("excerpt", type_=sa.Integer)
 _DISMISSED, _REFERRED = inline("dismissed"), inline("referred")
@@ -184,7 +184,7 @@ def _read_summaries(
         "previous": now - 2 * PERIOD,
         "fewest": MIN_CASES,
         "shortest": 0,
-        "excerpt": EXCERPT_CHARACTERS if keep_reading_roles(principal).roles else 0,
+        "excerpt": EXCERPT_CHARACTERS if principal.has(*UNRESTRICTED.rules.reads) else 0,
     }
     found = fetch_values(
         connection, ProblemSummary, query, {**load_eligibility_params(connection), **parameters, **params}

@@ -19,12 +19,8 @@ from chassis.refusal import Invalid
 from contracts.intake.table import GetTablePage, ListExportedCases, TableFilters
 from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCase, ExportedCases, TablePage, TableRow
 from contracts.limits import EXCERPT_CHARACTERS
-from services.intake.case.access.disclosure import (
-    OF_OTHER_RESIDENTS,
-    find_department_disclosure,
-    find_disclosure,
-    hide_unreadable,
-)
+from services.intake.case.access.conditions import is_visible, split_visible
+from services.intake.case.access.disclosure import find_any_disclosure, hide_unreadable
 from services.intake.case.lifecycle.time_limits import CurrentDeadline, get_current_deadline
 from services.intake.case.lists.related import add_matches, find_related_cases, read_meaning
 from services.intake.case.model import tables as models
@@ -155,14 +151,18 @@ def _read_ids(
     """Return the ids of a page in order, each with whether it is in a rate's numerator."""
     tables = _join_waits_if_used(selection, *selection.order)
     query = sa.select(c.case_id, selection.counts).select_from(tables).order_by(*selection.order)
-    query = query.where(sa.or_(*selection.visible), selection.condition).limit(limit).offset(bigint(offset))
+    query = (
+        query.where(is_visible(selection.listing.seen), selection.condition)
+        .limit(limit)
+        .offset(bigint(offset))
+    )
     return {row[0]: row[1] for row in execute_unprepared(connection, query)}
 
 
 def _count_cases(connection: Connection, selection: Selection) -> int:
     """Count the cases of a view. Each visibility condition gets a subquery, which scans its own index."""
     ids = sa.select(c.case_id).select_from(_join_waits_if_used(selection)).where(selection.condition)
-    found = sa.union(*map(ids.where, selection.visible)).subquery("found")
+    found = sa.union(*map(ids.where, split_visible(selection.listing.seen))).subquery("found")
     return int(execute_unprepared(connection, sa.select(sa.func.count()).select_from(found)).scalar_one())
 
 
@@ -176,7 +176,7 @@ def _count_open_and_late(connection: Connection, selection: Selection, *, now: d
 def _select(selection: Selection, *columns: Expression) -> Query:
     """Select columns from the cases of a view."""
     query = sa.select(*columns).select_from(_join_waits_if_used(selection, *columns))
-    return query.where(sa.or_(*selection.visible), selection.condition)
+    return query.where(is_visible(selection.listing.seen), selection.condition)
 
 
 def _join_waits_if_used(selection: Selection, *expressions: Expression) -> sa.FromClause:
@@ -196,13 +196,12 @@ def _load_visible_cases(
     cases, waits = reads.find_cases(connection, case_ids), WaitStore.find(connection, case_ids)
     supported = reads.filter_supported(connection, principal.account, case_ids)
     for case in (cases[each] for each in case_ids if each in cases):
-        disclosure = find_disclosure(principal, case) or find_department_disclosure(principal, case)
-        if disclosure is not None or case.case_id in supported:
+        if disclosure := find_any_disclosure(principal, case, supports=case.case_id in supported):
             wait = waits.get(case.case_id)
             due = get_current_deadline(
                 case.state, wait, due_at=case.work.due_at, provisional=case.work.due_provisional
             )
-            yield _Shown(hide_unreadable(case, disclosure or OF_OTHER_RESIDENTS), due)
+            yield _Shown(hide_unreadable(case, disclosure), due)
 
 
 def _build_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> TableRow:

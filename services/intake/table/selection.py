@@ -14,7 +14,8 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import GetWorkload, ListCases
 from contracts.intake.table import TableFilters
 from contracts.intake.views.cases import PageOrder
-from services.intake.case.access.authority import Visibility, get_location_visibility, get_visibility
+from services.intake.case.access.authority import get_location_visibility
+from services.intake.case.access.conditions import is_visible
 from services.intake.case.lists import conditions
 from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.conditions import Listing
@@ -27,6 +28,7 @@ from services.intake.case.model.tables import cases, waits, words
 from services.intake.case.queries import workload
 from services.intake.figures import models as figures
 from services.intake.figures.queries import build_figure_condition
+from services.visibility import Visibility, get_visibility
 
 c = cases.c
 # The same as in the overview, so that its numbers and the table agree.
@@ -54,12 +56,11 @@ _AS_IN_LISTS = (
 class Selection(NamedTuple):
     """The parts of a query that reads a view of the table.
 
-    `tables` lack the time limits, which are joined only if needed. Any one of the conditions `visible` makes
-    a case visible. `counts` says whether a case is in a rate's numerator.
+    `tables` lack the time limits, which are joined only if needed. `condition` lacks the visibility of the
+    `listing`. `counts` says whether a case is in a rate's numerator.
     """
 
     tables: sa.FromClause
-    visible: list[Condition]
     condition: Condition
     order: list[Expression]
     counts: Expression
@@ -88,12 +89,11 @@ def build_selection(
     if query.work is not None:
         period = GetWorkload(since=query.since, until=query.until)
         terms.append(workload.build_count_condition(connection, query.work, period, lead=query.lead, now=now))
-    visible = _list_visibility_conditions(listing)
-    scope = Scope(sa.and_(sa.or_(*visible), *terms), tables.outerjoin(waits, IS_CURRENT_WAIT))
+    scope = Scope(sa.and_(is_visible(listing.seen), *terms), tables.outerjoin(waits, IS_CURRENT_WAIT))
     if query.q is not None:
         tables = tables.join(words, IS_INDEX_ROW)
         terms += [has_search_keys(listing), contains_words(listing)]
-    return Selection(tables, visible, sa.and_(*terms), _list_sort_keys(query), counts, listing, scope)
+    return Selection(tables, sa.and_(*terms), _list_sort_keys(query), counts, listing, scope)
 
 
 def _build_listing(principal: Principal, query: TableFilters) -> Listing:
@@ -113,14 +113,6 @@ def _build_listing(principal: Principal, query: TableFilters) -> Listing:
 def _is_department_alone(visibility: Visibility) -> bool:
     is_staff = visibility.district or visibility.community or visibility.grids or visibility.calls
     return visibility.department is not None and not is_staff
-
-
-def _list_visibility_conditions(listing: Listing) -> list[Condition]:
-    """Return the visibility conditions of a list, plus one for the cases that the caller co-handles."""
-    seen, found = listing.seen, conditions.list_visibility_conditions(listing)
-    if seen.department and not seen.district:
-        found.append(conditions.is_co_handled_by(seen.department))
-    return found
 
 
 def _list_progress_conditions(query: TableFilters, *, now: datetime) -> list[Condition]:

@@ -21,8 +21,8 @@ from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
 from contracts.procedures import Procedure
 from services.danger_order import DangerRank, rank_danger
-from services.intake.case.access.authority import get_location_visibility, get_visibility
-from services.intake.case.access.disclosure import Disclosure, hide_unreadable
+from services.intake.case.access.authority import get_location_visibility
+from services.intake.case.access.disclosure import OF_OTHER_RESIDENTS, find_disclosure, hide_unreadable
 from services.intake.case.access.posts import names_post
 from services.intake.case.lifecycle.table import roles_of
 from services.intake.case.lifecycle.time_limits import Wait, get_current_deadline
@@ -43,6 +43,7 @@ from services.intake.reference.repository import load_categories_with_leads
 from services.intake.suggestion.suggesting import MAX_SUGGESTIONS, Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import list_nearby_cases
+from services.visibility import get_visibility
 
 _BY_AGE = (DANGER_RANK, tables.cases.c.reported_at, tables.cases.c.case_id)
 
@@ -168,8 +169,9 @@ def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) ->
     due = get_current_deadline(
         case.state, wait, due_at=case.work.due_at, provisional=case.work.due_provisional
     )
-    disclosure = Disclosure(exactly=True, papers=False)
+    disclosure = (find_disclosure(principal, case) or OF_OTHER_RESIDENTS)._replace(papers=False)
     excerpt, unheard = build_excerpt(case, disclosure), {each.media_id for each in case.unheard_recordings}
+    case = hide_unreadable(case, disclosure)
     return {
         **copy_fields(case, CaseSummary.__struct_fields__),
         **due._asdict(),
@@ -177,7 +179,7 @@ def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) ->
         "city_due_at": case.work.city_due_at or msgspec.UNSET,
         **{name: getattr(excerpt, name) for name in ("excerpt", "address", "picture")},
         "text": case.report.text,
-        "transcripts": list_transcripts(hide_unreadable(case, disclosure), unheard) or msgspec.UNSET,
+        "transcripts": list_transcripts(case, unheard) or msgspec.UNSET,
         "step": SIX_STEPS[case.state],
         "attempts": len(case.work.attempts),
         "mine": case.report.reporter_id is not None and case.report.reporter_id == principal.account,

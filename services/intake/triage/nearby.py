@@ -17,7 +17,7 @@ from contracts.vocabulary import Point, Role
 from services.distance import compute_bounding_box
 from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
-    Disclosure,
+    WHOLE,
     find_disclosure,
     hide_unreadable,
     is_kept_from_session,
@@ -127,7 +127,7 @@ def _parse_point(query: ListNearbyCases) -> Point | None:
 def _build_view(
     case: Case, distance_m: float | None, support: Support, households: int, principal: Principal
 ) -> NearbyCase:
-    excerpt = build_excerpt(case, Disclosure())
+    excerpt = build_excerpt(case, WHOLE)
     return NearbyCase(
         case_id=case.case_id,
         category=case.classification.category or "",

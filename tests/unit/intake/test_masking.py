@@ -5,7 +5,7 @@ import re
 import pytest
 
 from chassis.masking import INDEXED_NUMBER, find_phones, mask_numbers
-from services.intake.case.access.disclosure import Access, Disclosure, hide_unreadable
+from services.intake.case.access.disclosure import WHOLE, Access, hide_unreadable
 from services.intake.search.terms import normalise
 from tests.unit.intake.builders import a_case
 
@@ -97,10 +97,10 @@ def test_the_phone_numbers_of_a_text_can_be_dialled(text, phones):
 
 def test_a_department_reads_the_account_number_that_redactions_and_neighbours_do_not_get() -> None:
     text = "供热户号30012345，电话2881502"
-    seen = hide_unreadable(a_case(text=text), Disclosure(access=Access.MASKED))
+    seen = hide_unreadable(a_case(text=text), WHOLE._replace(access=Access.MASKED))
     assert (seen.report.text, mask_numbers(text)) == ("供热户号30012345，电话****", "供热户号****，电话****")
 
 
 def test_an_account_number_does_not_give_an_anonymous_reporter_away() -> None:
     case = a_case(text="供热户号30012345", reporter_id=None)
-    assert hide_unreadable(case, Disclosure(access=Access.MASKED)).report.text == "供热户号****"
+    assert hide_unreadable(case, WHOLE._replace(access=Access.MASKED)).report.text == "供热户号****"

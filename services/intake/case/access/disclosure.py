@@ -1,7 +1,8 @@
-"""How much of a report a caller may read; `lists.conditions` applies the same to searches. Pure."""
+"""How much of a case a caller may read. `conditions.py` has the same rule in SQL. Pure."""
 
 from collections.abc import Iterable
 from enum import Enum, auto
+from functools import partial
 from typing import NamedTuple
 
 import msgspec
@@ -9,13 +10,14 @@ import msgspec
 from chassis.masking import mask_numbers
 from chassis.principal import COMMUNITY_WORK, Principal
 from contracts.intake.views.danger import DangerStatus
-from contracts.procedures import CENTRE
+from contracts.procedures import CENTRE, STAFF
 from contracts.vocabulary import MediaKind, Role, Urgency
-from services.intake.case.access.authority import get_visibility, keep_reading_roles, may_see_location
+from services.intake.case.access import fields
+from services.intake.case.access.authority import may_see_location
 from services.intake.case.model.case import Case
 from services.intake.case.model.states import UNRESOLVED, By
 from services.intake.case.model.values import Stage
-from services.restrictions import adjust_roles
+from services.visibility import get_visibility
 
 # A text, so that the software of departments shows it as it shows any other.
 NOT_REDACTED_YET = (
@@ -39,28 +41,47 @@ class Access(Enum):
     )  # other residents, and staff whom the procedure leaves out: category, grid, times and state
 
 
+_OF_ALL = fields.PROGRESS + fields.INTERNAL
+_FIELDS = {
+    Access.ORIGINAL: _OF_ALL + fields.RESULT + fields.WORDS,
+    Access.MASKED: _OF_ALL + fields.RESULT + fields.WORDS,
+    Access.REDACTED: (*_OF_ALL, *fields.RESULT, "redaction"),
+    Access.PROGRESS: _OF_ALL,
+}
+
+
 class Disclosure(NamedTuple):
-    """How much of a case a caller may see.
+    """How much of a case a caller may see: by default only its progress.
 
     `exactly` is true if the caller may see the address and coordinates. `results` is true if they may see the
     departments' files. `held_words` is true if they may read additions to the report that are held at the
-    centre. `papers` is false if they may not see the papers of an application.
+    centre. `papers` is true if they may see the papers of an application.
     """
 
+    access: Access = Access.PROGRESS
     exactly: bool = False
-    access: Access = Access.ORIGINAL
-    results: bool = True
-    held_words: bool = True
-    papers: bool = True
+    results: bool = False
+    held_words: bool = False
+    papers: bool = False
 
 
-OF_OTHER_RESIDENTS = Disclosure(access=Access.PROGRESS)
+OF_OTHER_RESIDENTS = Disclosure()
+WHOLE = Disclosure(Access.ORIGINAL, exactly=True, results=True, held_words=True, papers=True)
+# A dispatcher has chosen the files of a redaction, whatever they are.
+_REDACTION = WHOLE._replace(access=Access.REDACTED)
 
 
 def is_kept_from_session(principal: Principal, case: Case) -> bool:
-    """Return whether a case is hidden from its own reporter, because staff may be using this session."""
-    is_secret = case.confidential or Role.CLERK not in case.restriction.rules.reads
-    return is_secret and not _is_own_session(principal, case)
+    """Return whether a case is hidden from its own reporter, because the session may not be hers."""
+    return get_visibility(principal).is_kept_from_session(case.access_scope)
+
+
+def find_any_disclosure(principal: Principal, case: Case, *, supports: bool = False) -> Disclosure | None:
+    """Return how much of a case the caller may see in any role, or if she `supports` it; else None."""
+    found = find_disclosure(principal, case) or find_department_disclosure(principal, case)
+    if found is not None or not supports or is_kept_from_session(principal, case):
+        return found
+    return None if case.restriction.is_hidden and principal.has(*STAFF) else OF_OTHER_RESIDENTS
 
 
 def may_read(principal: Principal, case: Case) -> bool:
@@ -71,24 +92,26 @@ def may_read(principal: Principal, case: Case) -> bool:
 
 def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case its reporter or the staff may see; None for any other caller."""
-    if not get_visibility(principal).sees(case.access_scope) or is_kept_from_session(principal, case):
+    if not get_visibility(principal).sees(case.access_scope):
         return None
     if not _is_reader(principal, case):
-        called_out = Disclosure(exactly=True, access=Access.REDACTED, results=False)
+        called_out = _REDACTION._replace(results=False)
         return find_department_disclosure(principal, case) or (
             called_out if _is_called_out(principal, case) else OF_OTHER_RESIDENTS
         )
     exactly = may_see_location(principal, case.access_scope)
     if may_read(principal, case):
-        return Disclosure(
-            exactly, held_words=_may_read_held_text(principal, case), papers=_may_see_papers(principal, case)
+        return WHOLE._replace(
+            exactly=exactly,
+            held_words=_may_read_held_text(principal, case),
+            papers=_may_see_papers(principal, case),
         )
     is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
     at_centre = case.restriction.keeps_result_at_centre(case.classification.urgency) and not principal.has(
         Role.HOTLINE
     )
-    return find_department_disclosure(principal, case) or Disclosure(
-        exactly and is_shared, Access.REDACTED, not at_centre
+    return find_department_disclosure(principal, case) or _REDACTION._replace(
+        exactly=exactly and is_shared, results=not at_centre
     )
 
 
@@ -100,16 +123,13 @@ def find_department_disclosure(principal: Principal, case: Case) -> Disclosure |
     # A community that already has a complaint has to finish it.
     restriction, held, is_local = case.restriction, case.privacy.held, department == COMMUNITY_WORK
     is_barred = restriction.bars(department) and case.state not in UNRESOLVED
-    is_accused = principal.has(Role.DEPARTMENT) and not adjust_roles(restriction, principal).roles
-    if is_barred or (is_accused and not restriction.rescue):
+    if is_barred or restriction.excludes(principal.roles, department):
         return None
     if case.confidential:
-        return Disclosure(_is_location_shared(case), Access.REDACTED)
+        return _REDACTION._replace(exactly=_is_location_shared(case))
     if is_local and case.is_personal_danger:
-        return Disclosure(exactly=True, access=Access.REDACTED)
-    return Disclosure(
-        exactly=True, access=Access.MASKED, held_words=not (held and (held.name_post or is_local))
-    )
+        return _REDACTION
+    return WHOLE._replace(access=Access.MASKED, held_words=not (held and (held.name_post or is_local)))
 
 
 def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
@@ -141,42 +161,37 @@ def add_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -
 
 
 def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
-    """Return a copy of a case without the fields that the caller may not read."""
-    if not disclosure.exactly:
-        case = case.with_changes(address="", point=None, building=None, household=None)
+    """Return a copy of a case with only the fields that the caller may read. Every view is built from it."""
+    case = fields.keep_fields(
+        case, _FIELDS[disclosure.access] + (fields.ADDRESS if disclosure.exactly else ())
+    )
     if not disclosure.held_words:
         case = _hide_held_text(case)
     if case.has_papers and not disclosure.papers:
         kept = tuple(each for each in case.documents if each.stage is not Stage.REPORT)
         case = case.with_changes(documents=kept)
-    match disclosure.access:
-        case Access.ORIGINAL:
-            return case
-        case Access.MASKED:
-            # A utility would know an anonymous reporter by her account.
-            is_named = not case.report.anonymous
-            return case.with_changes(
-                text=mask_numbers(case.report.text, keep_accounts=is_named),
-                address=mask_numbers(case.place.address, keep_accounts=is_named),
-                question=case.report.question and mask_numbers(case.report.question, keep_accounts=is_named),
-                answer=case.report.answer and mask_numbers(case.report.answer, keep_accounts=is_named),
-                additions=tuple(
-                    msgspec.structs.replace(each, text=mask_numbers(each.text, keep_accounts=is_named))
-                    for each in case.report.additions
-                ),
-                documents=tuple(
-                    msgspec.structs.replace(
-                        each, transcript=mask_numbers(each.transcript, keep_accounts=is_named)
-                    )
-                    for each in case.documents
-                ),
-            )
-        case Access.REDACTED:
-            return _apply_redaction(
-                case if disclosure.results else case.with_changes(documents=case.report_files)
-            )
-        case Access.PROGRESS:
-            return _hide_text(case).with_changes(documents=(), score=None, resolved=None)
+    if disclosure.access is Access.MASKED:
+        return _mask_numbers(case)
+    if disclosure.access is Access.REDACTED:
+        return _apply_redaction(
+            case if disclosure.results else case.with_changes(documents=case.report_files)
+        )
+    return case
+
+
+def _mask_numbers(case: Case) -> Case:
+    # A utility would know an anonymous reporter by her account.
+    report, mask = case.report, partial(mask_numbers, keep_accounts=not case.report.anonymous)
+    return case.with_changes(
+        text=mask(report.text),
+        address=mask(case.place.address),
+        question=report.question and mask(report.question),
+        answer=report.answer and mask(report.answer),
+        additions=tuple(msgspec.structs.replace(each, text=mask(each.text)) for each in report.additions),
+        documents=tuple(
+            msgspec.structs.replace(each, transcript=mask(each.transcript)) for each in case.documents
+        ),
+    )
 
 
 def _apply_redaction(case: Case) -> Case:
@@ -186,7 +201,8 @@ def _apply_redaction(case: Case) -> Case:
     """
     redaction = case.redaction
     files = () if redaction is None else redaction.files
-    return _hide_text(case).with_changes(
+    return case.with_changes(
+        redaction=None,
         text=_build_placeholder(case) if redaction is None else redaction.text,
         address=mask_numbers(case.place.address),
         documents=tuple(
@@ -221,14 +237,10 @@ def _hide_held_text(case: Case) -> Case:
     )
 
 
-def _hide_text(case: Case) -> Case:
-    return case.with_changes(text="", question=None, answer=None, additions=(), redaction=None, split_with=())
-
-
 def _is_reader(principal: Principal, case: Case) -> bool:
     """Return whether the caller is in a case's audience, and so may read the report or its redaction."""
-    reader = keep_reading_roles(principal, case.restriction_for(principal.account))
-    return get_visibility(reader).sees(case.access_scope)
+    readers = case.restriction_for(principal.account).rules.reads
+    return get_visibility(principal).narrow_to(readers).sees(case.access_scope)
 
 
 def _may_see_papers(principal: Principal, case: Case) -> bool:
@@ -240,11 +252,6 @@ def _may_see_papers(principal: Principal, case: Case) -> bool:
         return True
     is_window = principal.has(Role.CLERK) and case.place.community in principal.communities
     return is_window or find_department_disclosure(principal, case) is not None
-
-
-def _is_own_session(principal: Principal, case: Case) -> bool:
-    """Return whether the session surely belongs to the reporter, and not to staff who gave out a code."""
-    return principal.may_alter(case.case_id) and principal.may_read_secrets_of(case.report.reported_at)
 
 
 def _may_read_held_text(principal: Principal, case: Case) -> bool:

@@ -21,7 +21,7 @@ from services.intake.case.lifecycle.table import Row, roles_of, transition
 from services.intake.case.model.case import Case
 from services.intake.case.model.errors import JoinedByReport, MainCaseOfIncident, OwnMatter
 from services.intake.case.model.states import VERIFIERS, By, State, Step
-from services.restrictions import adjust_roles
+from services.visibility import adjust_roles
 
 _TAKE_CALLS = frozenset({By.HOTLINE, By.CLERK})
 # In these, staff who made the report themselves act as its reporter.

@@ -1,9 +1,7 @@
-"""The SQL conditions of a case list: which cases the caller may see, and which pass the filters."""
+"""The specification of a case list, and the SQL for its filters."""
 
 from collections.abc import Iterator
-from datetime import datetime
-from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -13,7 +11,6 @@ from sqlalchemy.dialects.postgresql import ARRAY
 from chassis.data.sql import (
     Condition,
     Expression,
-    Query,
     array_of,
     equals,
     equals_any,
@@ -26,19 +23,15 @@ from chassis.data.sql import (
 from chassis.principal import COMMUNITY_WORK
 from contracts.categories import Purpose
 from contracts.intake.views.cases import PageOrder
-from contracts.procedures import AUDIENCES, PROCEDURES, STAFF, CaseAudience, Procedure
-from contracts.vocabulary import Role
-from services.intake.case.access.authority import Visibility, restrict_to_own_cases
+from contracts.procedures import STAFF, CaseAudience, Procedure
+from services.intake.case.access.authority import restrict_to_own_cases
+from services.intake.case.access.conditions import is_handled_by, is_in_audience, is_taken_by
 from services.intake.case.lifecycle import guards
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.model.expressions import (
-    ACCUSED_ROLE,
     AWAITS_WINDOW,
     DANGER_RANK,
-    IS_CALL,
-    IS_COMPLAINT,
     IS_CONFIDENTIAL,
-    IS_HIDDEN,
     IS_OPEN,
     IS_PRIVATE,
     IS_RELAYED,
@@ -47,9 +40,10 @@ from services.intake.case.model.expressions import (
     serves,
 )
 from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, By, State
-from services.intake.case.model.tables import cases, supporters, waits
+from services.intake.case.model.tables import cases, waits
 from services.intake.reference.repository import places
 from services.intake.search.terms import SET_ASIDE, SearchTerms
+from services.visibility import Visibility
 
 c = cases.c
 _NEVER = inline("infinity")
@@ -98,12 +92,6 @@ _IS_LIVE_DANGER = sa.and_(
 )
 _HAS_OPEN_TIME_CLAIM = sa.and_(json_at(c.time_claim, "accepted") == inline("null"), c.archived_at.is_(None))
 _IS_FOR_CENTRE = is_one_of(c.audience, (CaseAudience.CENTRE, CaseAudience.HIDDEN)).is_(sa.true())
-# The same as `disclosure.is_kept_from_session`.
-_IS_SECRET = sa.or_(
-    IS_CONFIDENTIAL,
-    is_one_of(PROCEDURE, (name for name, rules in PROCEDURES.items() if Role.CLERK not in rules.reads)),
-    _IS_FOR_CENTRE,
-)
 # Nothing suggests that such a report is private; it only waits for the centre to read it.
 _IS_ONLY_UNREAD = sa.and_(
     json_at(c.privacy, "unread") == inline("true"),
@@ -123,13 +111,6 @@ _NOTE, _LATER_NOTE = _NOTES.alias("note"), _NOTES.alias("later")
 # A list may join `case_wait` itself.
 _OWN_WAIT = waits.alias("due")
 _FILTERED_COLUMNS = ("state", "community", "grid", "category", "lead")
-
-
-class VisibilityRule(NamedTuple):
-    """One reason why a case is visible: its `column` has this `value`."""
-
-    column: str
-    value: Any
 
 
 class Listing(msgspec.Struct, frozen=True, kw_only=True):
@@ -168,58 +149,15 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
         return self.filters.sought
 
 
-def list_visibility_rules(visibility: Visibility) -> list[VisibilityRule]:
-    """Split a visibility into rules; each grid gets its own, so that it scans its own index range."""
-    rules = (
-        VisibilityRule("community", visibility.community),
-        VisibilityRule("reporter_id", visibility.reporter_id),
-        VisibilityRule("lead", visibility.department),
-        *(VisibilityRule("grid", code) for code in visibility.grids),
-        *(VisibilityRule("community", code) for code in visibility.inherited),
-    )
-    return [each for each in rules if each.value is not None]
-
-
-def list_visibility_conditions(listing: Listing) -> list[Condition]:
-    """Return conditions, any one of which makes a case visible."""
-    visibility = listing.seen
-    if visibility.district:
-        return [sa.true()]
-    found = [equals(c[column], value) for column, value in list_visibility_rules(visibility)] or [sa.false()]
-    if visibility.reporter_id is not None:
-        found.append(is_supported_by(c.case_id, visibility.reporter_id))
-    if visibility.reporter_id is not None and Role.RESIDENT in visibility.roles:
-        found.append(equals(c.submitter_id, visibility.reporter_id))
-    if visibility.calls:
-        found.append(IS_CALL)
-    return found
-
-
-def is_visible(listing: Listing) -> Condition:
-    """Return the condition that a case is within the caller's visibility. Use it with `passes_filters`."""
-    return sa.or_(*list_visibility_conditions(listing))
-
-
-def is_supported_by(case_id: Expression, account: UUID) -> Condition:
-    """Return the condition that an account supports the case with this id."""
-    supported = sa.select(supporters.c.case_id).where(equals(supporters.c.account_id, account))
-    return case_id == sa.any_(array_of(supported.correlate(None)))
-
-
-def is_co_handled_by(department: str) -> Condition:
-    """Return the condition that a department co-handles a case. The first part selects a partial index."""
-    return sa.and_(c.co_handlers != inline("[]"), has_key(c.co_handlers, sa.literal(department, sa.Text)))
-
-
 def passes_filters(listing: Listing, behind: Cursor | None = None) -> Condition:
-    """Return the condition that a case passes the filters, follows the cursor, and is not hidden."""
+    """Return the condition that a case passes the filters and follows the cursor, whoever may see it."""
     return sa.and_(
         sa.true(),
         *_list_value_conditions(listing.filters),
         *_list_progress_conditions(listing),
         *_list_desk_conditions(listing),
         *_list_confidentiality_conditions(listing),
-        *_list_procedure_conditions(listing),
+        *_list_search_conditions(listing),
         *([] if behind is None else [follows_cursor(cases, listing.order, behind)]),
     )
 
@@ -320,27 +258,13 @@ def _awaits_follow_up(account: UUID, roles: frozenset[str]) -> Condition:
     )
 
 
-def is_taken_by(account: UUID | None) -> Condition:
-    """Return the condition that this account entered the report for somebody else."""
-    return equals(text_at(c.privacy, "taken_by"), None if account is None else str(account))
-
-
 def _list_confidentiality_conditions(listing: Listing) -> Iterator[Condition]:
-    """Yield the conditions on confidential cases.
-
-    They apply the `confidential` filter, and hide secret cases from a session that uses a window code or an
-    unconfirmed phone number.
-    """
+    """Yield the conditions of the filters that select, or leave out, private matters."""
     filters = listing.filters
     if filters.confidential is not None:
         yield IS_CONFIDENTIAL if filters.confidential else ~IS_CONFIDENTIAL
     if filters.without_private:
         yield sa.or_(_MAY_BE_FOUND_BY_NAME, _has_sought_number(filters.sought))
-    if filters.window_reports is not None:
-        yield sa.or_(~_IS_SECRET, equals_any(c.case_id, filters.window_reports))
-    if (until := filters.unconfirmed_since) is not None:
-        yield ~_is_secret_until(until)
-        yield c.case_id.not_in(select_joined_in_secret(listing.visibility.reporter_id, until))
 
 
 def _has_sought_number(sought: SearchTerms | None) -> Condition:
@@ -350,62 +274,19 @@ def _has_sought_number(sought: SearchTerms | None) -> Condition:
     return sa.func.lower(c.number, type_=sa.Text).endswith("-".join(sought.words), autoescape=True)
 
 
-def _is_secret_until(until: datetime) -> Condition:
-    return sa.and_(_IS_SECRET, c.reported_at <= until)
-
-
-def select_joined_in_secret(account: UUID | None, until: datetime) -> Query:
-    """Select the main cases into which an account's secret reports, made up to `until`, were merged."""
-    return (
-        sa.select(supporters.c.case_id)
-        .join(cases, c.case_id == supporters.c.from_case)
-        .where(equals(supporters.c.account_id, account), _is_secret_until(until))
-        .correlate(None)
-    )
-
-
-def _list_procedure_conditions(listing: Listing) -> Iterator[Condition]:
-    """Yield conditions that hide complaints from the accused, and hide unreadable cases from a search."""
-    roles, department = listing.visibility.roles, listing.visibility.department
-    account, sought = listing.seen.reporter_id, listing.filters.sought
-    is_own = equals(c.reporter_id, account)
-    if department is not None:
-        yield equals(text_at(c.accusation, "department"), department).is_not(sa.true())
-        is_own = sa.or_(is_own, sa.and_(~IS_COMPLAINT, equals(c.lead, department)))
-    if department == COMMUNITY_WORK and sought is not None:
+def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
+    """Yield the conditions that let a search find a case which the caller may not read only by its number."""
+    visibility, sought = listing.visibility, listing.filters.sought
+    if sought is not None and visibility.department == COMMUNITY_WORK:
         yield _IS_PRIVATE_DANGER.is_not(sa.true())
-    if roles.isdisjoint(STAFF):
-        return
-    yield sa.or_(is_shown_to(roles), is_own)
-    if sought is not None:
+    if sought is not None and not visibility.roles.isdisjoint(STAFF):
         has_number = sa.and_(*(contains(c.number, word) for word in sought.words))
-        yield sa.or_(is_read_by(roles), is_own, is_taken_by(account), has_number)
+        yield sa.or_(is_in_audience(visibility), is_handled_by(visibility.department), has_number)
 
 
 def contains(text: Expression, word: str) -> Condition:
     """Return the condition that a text contains a word."""
     return sa.func.strpos(text, word) > inline(0)
-
-
-@lru_cache
-def is_shown_to(roles: frozenset[str]) -> Condition:
-    """Return the condition that a case is not hidden from staff with these roles."""
-    sees = roles & AUDIENCES[CaseAudience.HIDDEN].sees
-    may_see = sa.true() if sees - {Role.HOTLINE} else IS_CALL if sees else sa.false()
-    is_accused = is_one_of(ACCUSED_ROLE, (each for each in Role if each in roles))
-    return sa.or_(~IS_HIDDEN, sa.and_(may_see, is_accused.is_not(sa.true())))
-
-
-@lru_cache
-def is_read_by(roles: frozenset[str]) -> Condition:
-    """Return the condition that staff with these roles are in a case's audience."""
-    procedures = [name for name, rules in PROCEDURES.items() if rules.reads & roles]
-    if len(procedures) in {0, len(PROCEDURES)}:
-        return sa.true() if procedures else sa.false()
-    audiences = [name for name, rules in AUDIENCES.items() if rules.reads & roles]
-    return sa.and_(
-        is_one_of(PROCEDURE, procedures), sa.or_(c.audience.is_(None), is_one_of(c.audience, audiences))
-    )
 
 
 def follows_cursor(table: sa.Table, order: PageOrder, behind: Cursor) -> Condition:

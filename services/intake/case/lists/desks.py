@@ -8,10 +8,10 @@ import msgspec
 from chassis.principal import Principal
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import Visibility, get_visibility
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.states import State
+from services.visibility import Visibility, get_visibility
 
 
 class Desk(StrEnum):
@@ -64,9 +64,6 @@ def build_listing(visibility: Visibility, filters: Filters) -> Listing:
 
 def narrow_to_role(role: Role, visibility: Visibility) -> Visibility:
     """Narrow a visibility to one role, leaving out the caller's own reports and other roles."""
-    own = msgspec.structs.replace(visibility, district=False, reporter_id=None, department=None)
-    if role is Role.GRID_WORKER:
-        return msgspec.structs.replace(own, community=None)
-    if role is Role.CLERK:
-        return msgspec.structs.replace(own, grids=())
-    return visibility
+    if role not in {Role.GRID_WORKER, Role.CLERK}:
+        return visibility
+    return msgspec.structs.replace(visibility.narrow_to({role}), reporter_id=None, department=None)

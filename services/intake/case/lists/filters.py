@@ -35,11 +35,9 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     or once were, in that community or grid. `to_redact` selects confidential cases that are assigned to a
     department but not yet redacted. `callers` selects the reports that the hotline took from these people.
     `street` selects the cases of the communities that belong to the street office of this name.
-    `window_reports`, unless None, leaves out all confidential cases except those with these ids. `related`
-    adds related cases after the exact matches of a search. `unconfirmed_since` leaves out confidential
-    reports that were made up to that time. `at_window` selects, or leaves out, the applications that wait for
-    the window's check. `without_private` leaves out private matters other than applications, unless the
-    search is for their number.
+    `related` adds related cases after the exact matches of a search. `at_window` selects, or leaves out, the
+    applications that wait for the window's check. `without_private` leaves out private matters other than
+    applications, unless the search is for their number.
     """
 
     state: State | None = None
@@ -64,8 +62,6 @@ class Filters(msgspec.Struct, frozen=True, kw_only=True):
     live_danger: bool = False
     callers: tuple[UUID, ...] = ()
     street: str | None = None
-    window_reports: tuple[UUID, ...] | None = None
-    unconfirmed_since: datetime | None = None
     related: bool = False
     at_window: bool | None = None
     without_private: bool = False
@@ -104,8 +100,6 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
         time_claimed=isinstance(request, ListCases) and request.time_claimed,
         live_danger=isinstance(request, ListCases) and request.live_danger,
         street=_parse_street(request.street) if isinstance(request, ListCases) else None,
-        window_reports=principal.window_reports,
-        unconfirmed_since=principal.unconfirmed_since,
         related=isinstance(request, ListCases) and request.related and request.q is not None,
         without_private=isinstance(request, ListCases) and request.without_private,
     )

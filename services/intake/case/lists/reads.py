@@ -21,6 +21,7 @@ from sqlalchemy.dialects.postgresql import ARRAY, distinct_on
 from chassis.data.sql import Expression, Query, equals_any, execute_unprepared
 from contracts.categories import Traits
 from contracts.intake.views.cases import CaseSummary, PageOrder
+from services.intake.case.access.conditions import is_visible, split_visible
 from services.intake.case.lifecycle.time_limits import Wait, get_current_deadline
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
@@ -94,7 +95,11 @@ def read_cases(connection: Connection, case_ids: list[UUID]) -> list[ListRow]:
 
 
 def filter_cases(query: Query, listing: Listing, behind: Cursor | None = None) -> Query:
-    """Add a list's filters, cursor and search words to a query on the cases, but not its visibility."""
+    """Narrow a query on the cases to those of a list."""
+    return _add_filters(query, listing, behind).where(is_visible(listing.seen))
+
+
+def _add_filters(query: Query, listing: Listing, behind: Cursor | None) -> Query:
     query = query.where(conditions.passes_filters(listing, behind))
     if listing.filters.sought is None:
         return query
@@ -119,9 +124,9 @@ def _select_in_order(listing: Listing, behind: Cursor | None, limit: int, furthe
     PostgreSQL would filter the whole list.
     """
     names = (*_SUMMARY, *_DUE, "attempts", *further)
-    branch = filter_cases(sa.select(*(cases.c[name] for name in names)), listing, behind)
+    branch = _add_filters(sa.select(*(cases.c[name] for name in names)), listing, behind)
     branch = branch.order_by(*_list_sort_keys(cases, listing)).limit(limit)
-    found = sa.union_all(*map(branch.where, conditions.list_visibility_conditions(listing))).subquery("found")
+    found = sa.union_all(*map(branch.where, split_visible(listing.seen))).subquery("found")
     each_once = sa.select(found).ext(distinct_on(found.c.reported_at, found.c.case_id))
     page = each_once.order_by(*_list_sort_keys(found, listing)).limit(limit).subquery("page")
     query = _select_rows(page, further).outerjoin_from(page, waits, waits.c.case_id == page.c.case_id)
@@ -131,7 +136,7 @@ def _select_in_order(listing: Listing, behind: Cursor | None, limit: int, furthe
 @lru_cache(_CACHED_QUERIES)
 def _select_by_due(listing: Listing, behind: Cursor | None, limit: int, further: tuple[str, ...]) -> Query:
     """Select a page by due time. Such a list has only open cases, so there are few enough to sort."""
-    query = filter_cases(_select_rows(cases, further), listing, behind).where(conditions.is_visible(listing))
+    query = filter_cases(_select_rows(cases, further), listing, behind)
     return query.outerjoin_from(cases, waits, IS_CURRENT_WAIT).order_by(*conditions.BY_DUE).limit(limit)
 
 
@@ -214,7 +219,7 @@ class _PageReader:
             _select_rows(cases, self._further)
             .join_from(found, cases, cases.c.case_id == found.c.case_id)
             .outerjoin(waits, waits.c.case_id == cases.c.case_id)
-            .where(conditions.is_visible(listing), conditions.passes_filters(listing, self._cursor))
+            .where(is_visible(listing.seen), conditions.passes_filters(listing, self._cursor))
             .order_by(*_list_sort_keys(found, listing))
             .limit(limit)
         )

@@ -13,6 +13,7 @@ from chassis.data.clock import cell_now
 from chassis.data.sql import Condition, Expression, Query, execute_unprepared, inline
 from chassis.local_time import to_local_day
 from contracts.intake.views.cases import CaseSummary
+from services.intake.case.access.conditions import is_visible
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.search_conditions import (
@@ -83,7 +84,7 @@ def _load_categories(connection: Connection) -> list[Category]:
 
 def build_scope(listing: Listing) -> Scope:
     """Return the scope of a plain list."""
-    return Scope(sa.and_(conditions.is_visible(listing), conditions.passes_filters(listing)))
+    return Scope(sa.and_(is_visible(listing.seen), conditions.passes_filters(listing)))
 
 
 def find_related_cases(

@@ -7,19 +7,14 @@ import sqlalchemy as sa
 
 from chassis.data.sql import Condition, Expression, inline
 from chassis.masking import INDEXED_NUMBER
-from services.intake.case.access.authority import Visibility
-from services.intake.case.lists.conditions import (
-    Listing,
-    collect_column_filters,
-    contains,
-    is_supported_by,
-    list_visibility_rules,
-)
+from services.intake.case.access.conditions import is_supported_by, list_grants
+from services.intake.case.lists.conditions import Listing, collect_column_filters, contains
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.expressions import IS_CALL
 from services.intake.case.model.tables import cases, words
 from services.intake.search.tags import TimeRange, build_tag
 from services.intake.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number, to_address_key
+from services.visibility import Visibility
 
 KEYS = words.c["keys"]
 IS_INDEX_ROW = words.c.case_id == cases.c.case_id
@@ -148,11 +143,7 @@ def may_be_visible(listing: Listing) -> Condition:
 
 def _list_tags(visibility: Visibility, *columns: str) -> list[str]:
     """Return the index keys of a visibility's rules, limited to the rules on `columns` if any are given."""
-    return [
-        build_tag(*rule)
-        for rule in list_visibility_rules(visibility)
-        if not columns or rule.column in columns
-    ]
+    return [build_tag(*rule) for rule in list_grants(visibility) if not columns or rule.column in columns]
 
 
 def _list_filter_tags(filters: Filters) -> list[str]:

@@ -21,7 +21,6 @@ from services.intake.case.model.privacy import Privacy
 from services.intake.case.model.states import By, State
 from services.intake.case.model.values import (
     Absence,
-    AccessScope,
     Accusation,
     CasePlace,
     Classification,
@@ -32,6 +31,7 @@ from services.intake.case.model.values import (
     Stage,
     Work,
 )
+from services.visibility import AccessScope
 
 CaseId = NewType("CaseId", UUID)
 
@@ -316,6 +316,8 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def access_scope(self) -> AccessScope:
         """The fields that authorization depends on."""
         return AccessScope(
+            case_id=self.case_id,
+            reported_at=self.report.reported_at,
             grid=self.place.grid,
             community=self.place.community,
             reporter_id=self.report.reporter_id,

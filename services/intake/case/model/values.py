@@ -11,7 +11,7 @@ from contracts.categories import Traits
 from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.absences import AbsenceCause
 from contracts.intake.views.cases import Addition, Attempt, Channel, TimeClaim
-from contracts.procedures import UNRESTRICTED, Procedure, Restriction
+from contracts.procedures import Procedure
 from contracts.vocabulary import Building, Evidence, Kind, LawfulChannel, Point, RefusalReason, Role, Urgency
 from services.intake.case.model.states import By
 
@@ -57,21 +57,6 @@ class Accusation(msgspec.Struct, frozen=True, kw_only=True):
     declared: bool = False
 
 
-class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
-    """The fields of a case that authorization depends on; `grid` is None if it is unknown.
-
-    `is_call` is true if the hotline took the report.
-    """
-
-    grid: str | None
-    community: str | None
-    reporter_id: UUID | None = None
-    submitter_id: UUID | None = None
-    departments: tuple[str, ...] = ()
-    is_call: bool = False
-    restriction: Restriction = UNRESTRICTED
-
-
 class Interests(msgspec.Struct, frozen=True, kw_only=True):
     """Who has an interest in a case.
 
@@ -100,8 +85,8 @@ class CasePlace(msgspec.Struct, frozen=True, kw_only=True):
 
     community: str
     grid: str
-    address: str
-    point: Point | None
+    address: str = ""
+    point: Point | None = None
     building: Building | None = None
     household: str | None = None
     former_places: tuple[str, ...] = ()
@@ -126,7 +111,7 @@ class Report(msgspec.Struct, frozen=True, kw_only=True):
     reporter is then the applicant, and both have a reporter's rights.
     """
 
-    text: str
+    text: str = ""
     typed_from: int = 0
     occurred_at: datetime
     channel: Channel

@@ -39,17 +39,17 @@ from contracts.intake.views.cases import (
 )
 from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence, Role
-from services.intake.case.access.authority import get_location_visibility, get_visibility
+from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
     Access,
     Disclosure,
     add_merged_files,
+    find_any_disclosure,
     find_department_disclosure,
     find_disclosure,
     find_merged_disclosure,
     hide_unreadable,
-    is_kept_from_session,
 )
 from services.intake.case.hooks import EXTEND_LIST, EXTEND_VIEW, LIST_ERASED_FILES
 from services.intake.case.lifecycle.actions import list_actions
@@ -85,6 +85,7 @@ from services.intake.case.store import reads
 from services.intake.case.store.merged import count_members, list_latest_members
 from services.intake.case.store.reads import is_responsible_for, list_erased_documents
 from services.intake.reference.public_categories import load_public_meanings
+from services.visibility import get_visibility
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
@@ -309,7 +310,7 @@ def _read_page_with_related(
     for line in found:
         case = cases[line.summary.case_id]
         readable = hide_unreadable(
-            case, _find_disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS
+            case, find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
         ).report.text
         summary = _add_excerpt(line.summary, case, principal)
         summaries.append(add_matches(summary, meaning, readable, related=case.case_id in ranks))
@@ -332,14 +333,12 @@ def list_excerpts(database: Database, principal: Principal, query: ListExcerpts)
         follows_limits = principal.has(Role.DISPATCHER, Role.INSPECTOR, Role.HOTLINE)
         limits = list_reads.load_due_times(connection, query.case_ids) if follows_limits else {}
     seen = (
-        (case, _find_disclosure_by_role(principal, case))
-        for case in cases
-        if not is_kept_from_session(principal, case)
+        (case, find_any_disclosure(principal, case, supports=case.case_id in supported)) for case in cases
     )
     return CaseExcerpts(
         items=tuple(
             msgspec.structs.replace(
-                build_excerpt(case, disclosure or OF_OTHER_RESIDENTS),
+                build_excerpt(case, disclosure),
                 redirect_by=due.get(case.case_id),
                 due_at=limits.get(case.case_id, msgspec.UNSET),
                 reported_at=case.report.reported_at,
@@ -347,7 +346,7 @@ def list_excerpts(database: Database, principal: Principal, query: ListExcerpts)
                 applicant_id=_get_own_applicant(case, principal),
             )
             for case, disclosure in seen
-            if disclosure is not None or case.case_id in supported
+            if disclosure is not None
         )
     )
 
@@ -377,22 +376,16 @@ def load_visible(
     A department role grants access only if `to_departments` is true. Raises: NotFound.
     """
     case = reads.find_case(connection, case_id)
-    if case is None or is_kept_from_session(principal, case):
+    if case is None:
         raise NotFound
-    disclosure = (
-        _find_disclosure_by_role(principal, case) if to_departments else find_disclosure(principal, case)
-    )
+    disclosure = find_any_disclosure(principal, case) if to_departments else find_disclosure(principal, case)
     if disclosure is not None:
         return VisibleCase(case, disclosure)
     supports = reads.load_support(connection, case_id, principal.account).own
-    if supports and case_id not in find_joined_in_secret(connection, principal):
+    supports = supports and case_id not in find_joined_in_secret(connection, principal)
+    if supports and find_any_disclosure(principal, case, supports=True):
         return VisibleCase(case, OF_OTHER_RESIDENTS)
     raise NotFound
-
-
-def _find_disclosure_by_role(principal: Principal, case: Case) -> Disclosure | None:
-    """Return how much of a case the caller's roles disclose, or None if they give no access."""
-    return find_disclosure(principal, case) or find_department_disclosure(principal, case)
 
 
 def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.UnsetType:
@@ -402,7 +395,7 @@ def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.Unset
 
 
 def _add_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
-    excerpt = build_excerpt(case, _find_disclosure_by_role(principal, case) or OF_OTHER_RESIDENTS)
+    excerpt = build_excerpt(case, find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS)
     if case.is_reported_by(principal.account) and get_application(case) is not None:
         decision = get_decision(case)
         summary = msgspec.structs.replace(

@@ -12,12 +12,14 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import HandledCases, PageOrder
-from services.intake.case.access.authority import Visibility
-from services.intake.case.lists import conditions, reads
+from contracts.procedures import CENTRE
+from services.intake.case.access.conditions import is_co_handled_by
+from services.intake.case.lists import reads
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.tables import cases
 from services.intake.search import terms
+from services.visibility import Visibility
 
 MAX_RESULTS = 1_000
 
@@ -30,7 +32,7 @@ def find_handled_cases(database: Database, principal: Principal, query: FindHand
     department = principal.department
     if department is None:
         raise Forbidden
-    own = Visibility(district=False, community=None, grids=(), reporter_id=None, department=department)
+    own = Visibility(department=department, roles=principal.roles - CENTRE)
     filters = Filters(
         sought=terms.parse_search(query.q),
         unfinished=query.unfinished,
@@ -42,7 +44,9 @@ def find_handled_cases(database: Database, principal: Principal, query: FindHand
     with database.reading() as connection:
         lines = reads.read_page(connection, lead_listing, behind=None, limit=MAX_RESULTS)
         co_handled = _find_co_handled_ids(connection, lead_listing, department)
-    return HandledCases(case_ids=(*(line.summary.case_id for line in lines), *co_handled))
+    return HandledCases(
+        case_ids=tuple(dict.fromkeys((*(line.summary.case_id for line in lines), *co_handled)))
+    )
 
 
 def _find_co_handled_ids(connection: Connection, lead_listing: Listing, department: str) -> list[UUID]:
@@ -50,7 +54,7 @@ def _find_co_handled_ids(connection: Connection, lead_listing: Listing, departme
     listing = msgspec.structs.replace(lead_listing, places=everywhere)
     query = (
         reads.filter_cases(sa.select(cases.c.case_id), listing)
-        .where(conditions.is_co_handled_by(department))
+        .where(is_co_handled_by(department))
         .order_by(cases.c.reported_at.desc(), cases.c.case_id.desc())
         .limit(MAX_RESULTS)
     )

@@ -17,8 +17,8 @@ from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer
 from contracts.intake.queries import ListOwnReports
 from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
-from services.intake.case.access.disclosure import is_kept_from_session
-from services.intake.case.lists.conditions import select_joined_in_secret
+from services.intake.case.access.conditions import select_joined_in_secret
+from services.intake.case.access.disclosure import WHOLE, hide_unreadable, is_kept_from_session
 from services.intake.case.model.case import Case, copy_fields
 from services.intake.case.model.expressions import IS_CONFIDENTIAL
 from services.intake.case.model.tables import cases, supporters
@@ -90,7 +90,11 @@ def list_own_reports(database: Database, principal: Principal, query: ListOwnRep
         hidden = find_joined_in_secret(connection, principal)
     page, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.report.reported_at, last.case_id))
     return OwnReports(
-        items=tuple(_build_view(each) for each in page if not is_kept_from_session(principal, each)),
+        items=tuple(
+            _build_view(hide_unreadable(each, WHOLE))
+            for each in page
+            if not is_kept_from_session(principal, each)
+        ),
         joined=tuple(each for each in joined if each.case_id not in hidden),
         next_cursor=further,
     )

@@ -10,7 +10,7 @@ from chassis.principal import Principal
 from contracts.procedures import Procedure
 from contracts.todos import TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_visibility
+from services.intake.case.access.conditions import is_visible
 from services.intake.case.lists import conditions
 from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.desks import COLLEAGUES, Desk, build_listing, list_desks, narrow_to_role
@@ -28,6 +28,7 @@ from services.intake.case.model.expressions import (
 from services.intake.case.model.states import UNRESOLVED, State
 from services.intake.case.model.tables import cases, waits
 from services.todos import select_todos
+from services.visibility import get_visibility
 
 c = cases.c
 # A danger that has been dealt with is no more urgent than other work.
@@ -63,7 +64,7 @@ def select_cases(kind: TodoKind | Expression, listing: Listing, **columns: Expre
     return (
         select_todos(kind, **usual | columns)
         .outerjoin_from(cases, waits, IS_CURRENT_WAIT)
-        .where(conditions.is_visible(listing), conditions.passes_filters(listing))
+        .where(is_visible(listing.seen), conditions.passes_filters(listing))
     )
 
 

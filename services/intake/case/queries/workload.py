@@ -20,11 +20,11 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.events import WeekSummed
 from contracts.intake.queries import GetWorkload
 from contracts.intake.views.figures import GroupWork, LateCase, Workload
-from services.intake.case.access.authority import get_visibility
 from services.intake.case.model import tables
 from services.intake.case.model.expressions import IS_OPEN
 from services.intake.case.model.states import STILL_OPEN, State
 from services.intake.case.queries.past_cases import PastCase, load_cases_of_period
+from services.visibility import get_visibility
 
 A_WEEK = timedelta(days=7)
 MAX_LATE = 100

@@ -20,7 +20,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.states import UNRESOLVED, By, Step
 from services.intake.case.model.values import Accusation
 from services.refusals import DepartmentAccused
-from services.restrictions import adjust_roles
+from services.visibility import adjust_roles
 
 # The report form suggests a complaint by the same words.
 _WORDS = json.loads(files("services.intake.suggestion").joinpath("accusations.json").read_bytes())

@@ -31,12 +31,13 @@ from services.intake.case.model.categorising import copy_category
 from services.intake.case.model.danger import Danger
 from services.intake.case.model.privacy import Privacy
 from services.intake.case.model.states import By, State, Step
-from services.intake.case.model.values import AccessScope, Interests, Stage
+from services.intake.case.model.values import Interests, Stage
 from services.intake.case.steps import alarms, complaints, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import compute_place
 from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Category, Grid
+from services.visibility import AccessScope
 
 _TEXT = "text"
 _FOR_OTHERS = frozenset({By.HOTLINE, By.CLERK})

@@ -12,21 +12,20 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import Condition, bigint, equals, json_at, text_at
+from chassis.data.sql import bigint, json_at, text_at
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.intake.outcome_queries import GetOutcome, GetOutcomeCaller, ListCallBacks
 from contracts.intake.views.cases import CaseSummary, ReporterToCall
 from contracts.intake.views.outcomes import CallersToAsk, CallerToAsk, MergedOutcome
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_visibility
+from services.intake.case.access.conditions import may_read_original
 from services.intake.case.access.disclosure import Access, find_disclosure
 from services.intake.case.lifecycle.guards import REOPENING_PERIOD
-from services.intake.case.lists.conditions import is_taken_by
 from services.intake.case.model import tables
 from services.intake.case.model.case import Case
 from services.intake.case.model.errors import ReporterUnknown
-from services.intake.case.model.expressions import IS_CALL, IS_RELAYED
+from services.intake.case.model.expressions import IS_RELAYED
 from services.intake.case.model.tables import merged_answer
 from services.intake.case.queries.cases import load_visible
 from services.intake.case.queries.views import build_excerpt
@@ -40,6 +39,7 @@ from services.intake.incident.answers.repository import (
     find_finish,
     load_shared_result,
 )
+from services.visibility import get_visibility
 
 _PAGE = 20
 _ANSWERS = {"fixed": True, "not_fixed": False, "call": None}
@@ -112,7 +112,7 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
     """Return the callers who have not said whether their matter is fixed. Raises: Forbidden."""
     if not principal.has(Role.DISPATCHER, Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    to_ask = _TO_ASK.where(may_call(principal)).offset(bigint(query.offset))
+    to_ask = _TO_ASK.where(may_read_original(get_visibility(principal))).offset(bigint(query.offset))
     if query.main is not None:
         to_ask = to_ask.where(merged_answer.c.main_id == query.main)
     with database.reading() as connection:
@@ -121,18 +121,6 @@ def list_call_backs(database: Database, principal: Principal, query: ListCallBac
     found = (_build_caller_view(cases[case_id], attempts, principal) for case_id, attempts, _ in rows)
     items = tuple(filter(None, found))
     return CallersToAsk(items=items, total=rows[0][-1] - len(rows) + len(items) if rows else 0)
-
-
-def may_call(principal: Principal) -> Condition:
-    """Return the condition that the caller may ring the reporter of a case."""
-    visibility = get_visibility(principal)
-    if visibility.confidential:
-        return sa.true()
-    is_local = sa.and_(
-        equals(c.community, visibility.community),
-        sa.or_(c.audience.is_(None), is_taken_by(principal.account)),
-    )
-    return sa.and_(c.confidential_by.is_(None), sa.or_(is_local, IS_CALL) if visibility.calls else is_local)
 
 
 def _build_caller_view(

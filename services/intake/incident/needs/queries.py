@@ -18,8 +18,8 @@ from contracts.intake.views.needs import HelpRequestList, HelpRequestView
 from contracts.procedures import CENTRE
 from contracts.todos import TodoKind
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_visibility, is_staff_for, may_see_location
-from services.intake.case.access.disclosure import Disclosure, find_disclosure, hide_unreadable
+from services.intake.case.access.authority import is_staff_for, may_see_location
+from services.intake.case.access.disclosure import WHOLE, Disclosure, find_disclosure, hide_unreadable
 from services.intake.case.lists.desks import build_listing
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.case import Case
@@ -29,9 +29,10 @@ from services.intake.case.queries.todos import select_cases
 from services.intake.case.steps.reaching import get_reporter_in_danger
 from services.intake.case.store.repository import CaseStore
 from services.intake.incident.needs.repository import HelpRequest, HelpRequests, help_requests
+from services.visibility import get_visibility
 
 _REQUEST = help_requests.c
-_AT_THE_DOOR = Disclosure(exactly=True, held_words=False)
+_AT_THE_DOOR = WHOLE._replace(held_words=False)
 
 
 def list_help_requests(database: Database, principal: Principal, query: ListHelpRequests) -> HelpRequestList:

@@ -19,13 +19,11 @@ from contracts.intake.views.incident_page import IncidentCase, IncidentList, Inc
 from contracts.intake.views.incidents import IncidentLogKind, IncidentReceipt
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import get_department, get_visibility
 from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
     Access,
     Disclosure,
-    find_department_disclosure,
-    find_disclosure,
+    find_any_disclosure,
     find_merged_disclosure,
     hide_unreadable,
 )
@@ -39,6 +37,7 @@ from services.intake.incident.joining.matching import must_stay_separate
 from services.intake.incident.needs.queries import list_of_incident
 from services.intake.incident.overview import reads
 from services.intake.incident.repository import IncidentStore, find_incident, save_with_log_entry
+from services.visibility import get_visibility
 
 _PAGE = 50
 _LATEST = "WHERE latest ? 'at' ORDER BY ended_at IS NOT NULL, starts_at DESC LIMIT 500"
@@ -60,7 +59,7 @@ def get_incident(database: Database, principal: Principal, query: GetIncident) -
             connection, main_id, confidential=get_visibility(principal).confidential
         )
         main, is_staff = find_case(connection, main_id), _is_staff(principal, incident)
-        for_lead = get_department(principal) == incident.lead
+        for_lead = get_visibility(principal).department == incident.lead
         return IncidentView(
             incident=incident.to_public_view(cell_now(connection)),
             counts=counts,
@@ -83,7 +82,7 @@ def list_reports(database: Database, principal: Principal, query: ListIncidentRe
     """Return a page of the reports that have joined, or that could. Raises: NotFound."""
     with database.reading() as connection:
         incident, visibility = _load(connection, principal, query), get_visibility(principal)
-        for_lead = not query.unjoined and get_department(principal) == incident.lead
+        for_lead = not query.unjoined and get_visibility(principal).department == incident.lead
         found = reads.list_reports(
             connection,
             incident,
@@ -121,7 +120,7 @@ def _load(connection: Connection, principal: Principal, query: GetIncident | Lis
 
 def _may_read(principal: Principal, incident: Incident) -> bool:
     return incident.is_public and (
-        _is_staff(principal, incident) or get_department(principal) == incident.lead
+        _is_staff(principal, incident) or get_visibility(principal).department == incident.lead
     )
 
 
@@ -175,7 +174,7 @@ def _decide_disclosure(case: Case, principal: Principal, main: Case | None = Non
         case.classification.category is None and case.master_id is not None and not case.confidential
     )
     if main is None or (case.restriction.is_private and not is_only_unclassified):
-        found = find_disclosure(principal, case) or find_department_disclosure(principal, case)
+        found = find_any_disclosure(principal, case)
     else:
         found = find_merged_disclosure(principal, case, main)
     if case.is_personal_danger:

@@ -8,17 +8,18 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data.sql import Condition, Query, bigint, equals, equals_any, inline, json_at, text_at
+from chassis.data.sql import Condition, Query, bigint, equals_any, inline, json_at, text_at
 from contracts.intake.views.incident_page import IncidentBuilding, IncidentCounts, RecalledOrders
 from contracts.intake.views.incidents import IncidentLogEntry
-from services.intake.case.access.authority import Visibility
+from services.intake.case.access.conditions import is_visible
 from services.intake.case.model.case import Case
-from services.intake.case.model.expressions import DANGER_RANK, IS_CALL, IS_OPEN
+from services.intake.case.model.expressions import DANGER_RANK, IS_OPEN
 from services.intake.case.model.states import UNRESOLVED, State
 from services.intake.case.model.tables import cases, merged_answer
 from services.intake.case.store.merged import HOUSEHOLD, IS_UNCHECKED_GUEST, MAIN_ID, MEMBERS
 from services.intake.case.store.repository import CaseStore
 from services.intake.incident.incident import Incident
+from services.visibility import Visibility
 
 # The first sign of a failure may have been a danger, or a report in other words.
 _LEAD_TIME = timedelta(hours=1)
@@ -149,7 +150,7 @@ def list_reports(
     limit: int,
 ) -> list[Case]:
     """Return a page of the joined reports, or a page of the other unresolved reports in the area."""
-    query = CaseStore.select().where(~IS_UNCHECKED_GUEST if for_lead else _may_be_visible(visibility))
+    query = CaseStore.select().where(~IS_UNCHECKED_GUEST if for_lead else is_visible(visibility))
     if unjoined:
         is_no_incident = c.incident_id.is_distinct_from(c.case_id)
         query = query.where(_is_in_area_and_period(incident), _IS_UNRESOLVED, ~c.danger, is_no_incident)
@@ -165,14 +166,6 @@ def load_answers(
     """Return whether the reporters last called their problem fixed, and their scores."""
     rows = connection.execute(_ANSWERS, {"main_id": main_id, "ids": case_ids})
     return {case_id: (fixed, score) for case_id, fixed, score in rows}
-
-
-def _may_be_visible(visibility: Visibility) -> Condition:
-    """Return a condition that keeps a page from filling with reports that `disclosure_for` would drop."""
-    if visibility.district:
-        return sa.true()
-    is_local = sa.or_(equals(c.community, visibility.community), equals_any(c.grid, visibility.grids))
-    return sa.or_(is_local, IS_CALL) if visibility.calls else is_local
 
 
 def _is_in_area_and_period(incident: Incident) -> Condition:

@@ -13,7 +13,7 @@ from contracts.intake.commands.cases import ClassifyCase
 from contracts.intake.queries import FindCalls, GetCase, ListCases
 from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case.access.authority import get_visibility, may_see_location
+from services.intake.case.access.authority import may_see_location
 from services.intake.case.access.disclosure import may_read
 from services.intake.case.model.case import Case, CaseId, build_case
 from services.intake.case.model.danger import Danger
@@ -21,6 +21,7 @@ from services.intake.case.model.states import SIX_STEPS, By, State
 from services.intake.case.queries.cases import find_calls, get_case, list_cases
 from services.intake.case.store.repository import CaseStore
 from services.intake.search import terms
+from services.visibility import get_visibility
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,

@@ -7,7 +7,7 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.views.danger import DangerStatus
-from services.intake.case.access.disclosure import Access, Disclosure, hide_unreadable
+from services.intake.case.access.disclosure import WHOLE, Access, hide_unreadable
 from services.intake.case.lifecycle.actions import list_actions
 from services.intake.case.lifecycle.advancing import Outcome
 from services.intake.case.lifecycle.guard_input import Related
@@ -96,7 +96,8 @@ def test_withdrawing_is_not_offered_for_a_resolutions_work_or_a_case_that_others
 def test_added_words_are_masked_for_departments_withheld_from_others_and_in_no_event() -> None:
     outcome = corrections.add_text(a_case(), an_addition(text="请打12087650077"), RESIDENT, now=NOW)
     read = {
-        access: hide_unreadable(outcome.case, Disclosure(access=access)).report.additions for access in Access
+        access: hide_unreadable(outcome.case, WHOLE._replace(access=access)).report.additions
+        for access in Access
     }
     assert read[Access.ORIGINAL][0].text == "请打12087650077"
     assert read[Access.MASKED][0].text.startswith("请打")
@@ -156,7 +157,7 @@ def test_no_other_file_is_removed_nor_the_last_photo(department: str, file: str,
 
 def test_who_reads_the_result_of_a_confidential_case_reads_its_correction() -> None:
     (entry,) = corrected(answered(confidential_by=By.REPORTER), text="换的是电缆。").entries
-    assert build_entry_view(entry, Disclosure(access=Access.REDACTED)).detail["text"] == "换的是电缆。"
+    assert build_entry_view(entry, WHOLE._replace(access=Access.REDACTED)).detail["text"] == "换的是电缆。"
 
 
 def test_a_report_of_wrongdoing_stays_confidential_under_another_category() -> None:

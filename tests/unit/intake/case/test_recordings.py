@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from contracts.intake.commands.cases import RedactCase
 from contracts.intake.views.danger import DangerStatus
 from contracts.vocabulary import MediaKind, Urgency
-from services.intake.case.access.disclosure import Access, Disclosure, hide_unreadable
+from services.intake.case.access.disclosure import WHOLE, Access, hide_unreadable
 from services.intake.case.model.states import State
 from services.intake.case.model.values import Document, Stage
 from services.intake.case.steps import confidentiality, corrections
@@ -56,5 +56,5 @@ def test_a_redaction_with_files_passes_on_the_photo_and_no_recording() -> None:
     ).case
     assert case.redaction is not None
     assert case.redaction.files == (a_photo().media_id,)
-    seen = hide_unreadable(case, Disclosure(access=Access.REDACTED))
+    seen = hide_unreadable(case, WHOLE._replace(exactly=False, access=Access.REDACTED))
     assert [each.kind for each in seen.documents] == [MediaKind.PHOTO]

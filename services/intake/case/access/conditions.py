@@ -1,0 +1,183 @@
+"""The SQL for what `disclosure.py` decides: the cases that a caller sees, and those whose words she reads.
+
+Each public condition is complete by itself. `tests/integration/intake/case/test_policy.py` compares the two.
+"""
+
+from collections import defaultdict
+from datetime import datetime
+from functools import lru_cache
+from typing import Any, NamedTuple
+from uuid import UUID
+
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.data.sql import (
+    Condition,
+    Expression,
+    Query,
+    array_of,
+    equals,
+    equals_any,
+    has_key,
+    inline,
+    is_one_of,
+    text_at,
+)
+from chassis.principal import COMMUNITY_WORK
+from contracts.procedures import AUDIENCES, GUIDANCE_CENTRE, PROCEDURES, STAFF, CaseAudience
+from contracts.vocabulary import Role
+from services.intake.case.model.expressions import (
+    ACCUSED_ROLE,
+    IS_CALL,
+    IS_CONFIDENTIAL,
+    IS_HIDDEN,
+    PROCEDURE,
+)
+from services.intake.case.model.states import UNRESOLVED
+from services.intake.case.model.tables import cases, supporters
+from services.visibility import RestrictionColumns, Visibility, is_not_hidden_from
+
+c = cases.c
+_IS_RESCUE = sa.and_(
+    c.audience.is_not_distinct_from(inline(CaseAudience.HIDDEN)),
+    sa.or_(sa.and_(c.danger, c.rescue_id.is_(None)), c.rescue_of.is_not(None)),
+)
+_ACCUSED_DEPARTMENT = sa.func.coalesce(
+    text_at(c.accusation, "department"), text_at(c.privacy, "inherited", "accused_department")
+)
+_RESTRICTION = RestrictionColumns(
+    IS_HIDDEN, _IS_RESCUE, ACCUSED_ROLE, sa.case((~_IS_RESCUE, _ACCUSED_DEPARTMENT))
+)
+_USUAL_AUDIENCE = sa.case(
+    *((inline(name), inline(rules.audience)) for name, rules in PROCEDURES.items()), value=PROCEDURE
+)
+_AUDIENCE = sa.func.coalesce(c.audience, _USUAL_AUDIENCE)
+_IS_SECRET = sa.or_(
+    IS_CONFIDENTIAL,
+    is_one_of(_AUDIENCE, (name for name, rules in AUDIENCES.items() if Role.CLERK not in rules.reads)),
+)
+
+
+class Grant(NamedTuple):
+    """One reason why a case may be visible: its `column` has this `value`."""
+
+    column: str
+    value: Any
+
+
+@lru_cache
+def is_visible(visibility: Visibility) -> Condition:
+    """Return the condition that the caller sees a case."""
+    return sa.and_(sa.or_(*_list_reasons(visibility)), _is_not_withheld(visibility))
+
+
+def split_visible(visibility: Visibility) -> list[Condition]:
+    """Return `is_visible` as alternatives for a UNION, each of which can scan an index of its own."""
+    is_not_withheld = _is_not_withheld(visibility)
+    return [sa.and_(each, is_not_withheld) for each in _list_reasons(visibility)]
+
+
+def may_read_original(visibility: Visibility) -> Condition:
+    """Return the condition that the caller sees a case and reads its original report."""
+    is_trusted = sa.true() if visibility.confidential else sa.or_(~IS_CONFIDENTIAL, _is_own(visibility))
+    return sa.and_(is_visible(visibility), is_trusted, is_in_audience(visibility))
+
+
+@lru_cache
+def is_in_audience(visibility: Visibility) -> Condition:
+    """Return the condition that the caller reads the report, or its redaction, of a case that she sees."""
+    staff = replace(visibility, reporter_id=None, department=None)
+    audiences = defaultdict(list)
+    for name, rules in AUDIENCES.items():
+        audiences[staff.narrow_to(rules.reads)].append(name)
+    took_it = sa.and_(is_taken_by(visibility.reporter_id), ~IS_HIDDEN)
+    audience = sa.case((took_it, _USUAL_AUDIENCE), else_=_AUDIENCE)
+    places = (sa.or_(*_list_reasons(each)) & is_one_of(audience, names) for each, names in audiences.items())
+    as_staff = sa.true() if all(each.district for each in audiences) else sa.or_(*places)
+    if visibility.department is not None:
+        # She may see it only as its rescuer.
+        as_staff &= is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=sa.false())
+    return sa.or_(_is_own(visibility), as_staff)
+
+
+def list_grants(visibility: Visibility) -> list[Grant]:
+    """Return the grants that have a key in the search index. Each grid has its own."""
+    grants = (
+        Grant("community", visibility.community),
+        Grant("reporter_id", visibility.reporter_id),
+        Grant("lead", visibility.department),
+        *(Grant("grid", code) for code in visibility.grids),
+        *(Grant("community", code) for code in visibility.inherited),
+    )
+    return [each for each in grants if each.value is not None]
+
+
+def is_supported_by(case_id: Expression, account: UUID) -> Condition:
+    """Return the condition that an account supports the case with this id."""
+    supported = sa.select(supporters.c.case_id).where(equals(supporters.c.account_id, account))
+    return case_id == sa.any_(array_of(supported.correlate(None)))
+
+
+def is_co_handled_by(department: str) -> Condition:
+    """Return the condition that a department co-handles a case. The first part selects a partial index."""
+    return sa.and_(c.co_handlers != inline("[]"), has_key(c.co_handlers, sa.literal(department, sa.Text)))
+
+
+def is_handled_by(department: str | None) -> Condition:
+    """Return the condition that a department leads or co-handles a case."""
+    return sa.false() if department is None else equals(c.lead, department) | is_co_handled_by(department)
+
+
+def is_taken_by(account: UUID | None) -> Condition:
+    """Return the condition that this account entered the report for somebody else."""
+    return equals(text_at(c.privacy, "taken_by"), None if account is None else str(account))
+
+
+def select_joined_in_secret(account: UUID | None, until: datetime) -> Query:
+    """Select the main cases into which an account's secret reports, made up to `until`, were merged."""
+    return (
+        sa.select(supporters.c.case_id)
+        .join(cases, c.case_id == supporters.c.from_case)
+        .where(equals(supporters.c.account_id, account), _IS_SECRET, c.reported_at <= until)
+        .correlate(None)
+    )
+
+
+def _list_reasons(visibility: Visibility) -> list[Condition]:
+    if visibility.district:
+        return [sa.true()]
+    found = [equals(c[column], value) for column, value in list_grants(visibility)]
+    if visibility.reporter_id is not None:
+        found.append(is_supported_by(c.case_id, visibility.reporter_id))
+    if visibility.reporter_id is not None and Role.RESIDENT in visibility.roles:
+        found.append(equals(c.submitter_id, visibility.reporter_id))
+    if visibility.department is not None:
+        found.append(is_co_handled_by(visibility.department))
+    if visibility.calls:
+        found.append(IS_CALL)
+    return found or [sa.false()]
+
+
+def _is_own(visibility: Visibility) -> Condition:
+    account = visibility.reporter_id
+    return sa.false() if account is None else equals(c.reporter_id, account) | equals(c.submitter_id, account)
+
+
+def _is_not_withheld(visibility: Visibility) -> Condition:
+    """Return the condition that neither a case's restriction nor the caller's session keeps it from her."""
+    department, account = visibility.department, visibility.reporter_id
+    is_handler = is_handled_by(department)
+    if department in {COMMUNITY_WORK, GUIDANCE_CENTRE}:
+        is_barred = sa.true() if department == COMMUNITY_WORK else inline(Role.DISPATCHER) == ACCUSED_ROLE
+        is_handler &= sa.or_(is_barred.is_not(sa.true()), _IS_RESCUE, is_one_of(c.state, UNRESOLVED))
+    is_shown = is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=is_handler)
+    if account is not None and visibility.roles.isdisjoint(STAFF):
+        is_shown |= is_supported_by(c.case_id, account)
+    terms: list[Condition] = [is_shown | _is_own(visibility)]
+    if visibility.secrets is not None:
+        terms.append(~_IS_SECRET | equals_any(c.case_id, visibility.secrets))
+    if (until := visibility.secrets_after) is not None:
+        terms.append(~_IS_SECRET | (c.reported_at > until))
+        terms.append(c.case_id.not_in(select_joined_in_secret(account, until)))
+    return sa.and_(*terms)

@@ -1,0 +1,115 @@
+"""Who sees and reads a case stands in Python and in SQL. The two agree for any case and caller."""
+
+from datetime import timedelta
+from itertools import combinations_with_replacement
+from random import Random
+from uuid import UUID
+
+import sqlalchemy as sa
+from msgspec.structs import replace
+
+from chassis.context import Context
+from chassis.principal import Principal
+from contracts.intake.views.danger import DangerStatus
+from contracts.procedures import CaseAudience, Procedure
+from contracts.vocabulary import Role
+from services.intake.case.access.conditions import is_visible, may_read_original, split_visible
+from services.intake.case.access.disclosure import Access, find_any_disclosure, find_disclosure
+from services.intake.case.model.danger import Alarm, Danger
+from services.intake.case.model.privacy import Inheritance, Privacy
+from services.intake.case.model.states import By, State
+from services.intake.case.model.tables import cases
+from services.intake.case.model.values import Accusation
+from services.intake.case.steps.merging import Supporter
+from services.intake.case.store.repository import CaseStore, SupporterStore
+from services.visibility import get_visibility
+from tests.support.traits import traits_of
+from tests.unit.intake.builders import NOW, a_case
+
+ME, OTHER = UUID(int=1), UUID(int=2)
+DEPARTMENTS = ("CGJ", "DDC", "ZJJ")
+
+
+def draw_case(random, number):
+    def pick(*choices):
+        return random.choice(choices)
+
+    def draw_accused():
+        return pick(None, *Role), pick(None, None, *DEPARTMENTS)
+
+    (role, department), (earlier_role, earlier_department) = draw_accused(), draw_accused()
+    hidden = Inheritance(
+        audience=CaseAudience.HIDDEN, accused_role=earlier_role, accused_department=earlier_department
+    )
+    danger = Danger(
+        is_active=True,
+        status=pick(DangerStatus.SUSPECTED, DangerStatus.CONFIRMED),
+        alarm=Alarm(since=NOW, public=random.random() < 0.5),
+        rescue_id=pick(None, None, OTHER),
+    )
+    community = pick("c01", "c01", "c02", "c03")
+    return a_case(
+        case_id=UUID(int=number),
+        number=f"140303-20260302-{number:06d}",
+        state=pick(State.CLASSIFIED, State.CHECKED),
+        community=community,
+        grid=f"{community}-{pick('g01', 'g02')}",
+        reported_at=NOW + timedelta(days=pick(-1, 1)),
+        reported_by=pick(By.RESIDENT, By.HOTLINE, By.CLERK),
+        reporter_id=pick(ME, None, *[OTHER] * 6),
+        stated_traits=replace(traits_of("0202"), procedure=pick(Procedure.REPAIR, *Procedure)),
+        lead=pick(*DEPARTMENTS),
+        co_handlers=pick((), (), ("CGJ",)),
+        confidential_by=pick(None, None, By.REPORTER),
+        accusation=pick(None, None, None, Accusation(role=role, department=department)),
+        danger=pick(Danger(), Danger(), danger),
+        privacy=Privacy(
+            unread=random.random() < 0.3,
+            names_post=random.random() < 0.5,
+            taken_by=pick(None, None, ME),
+            inherited=pick(Inheritance(), Inheritance(), Inheritance(audience=CaseAudience.WINDOW), hidden),
+        ),
+    )
+
+
+def list_callers(stored):
+    scope = {"community": "c01", "inherited": "c03", "grid": "c02-g01"}
+    for roles in combinations_with_replacement(Role, 2):
+        for department in DEPARTMENTS[:2] if Role.DEPARTMENT in roles else [None]:
+            own = scope | ({"department": department} if department else {})
+            yield Principal(subject=str(ME), roles=frozenset(roles), scope=own)
+    opened = " ".join(str(each.case_id) for each in stored[::2])
+    for session in ({"window": opened}, {"window": ""}, {"unconfirmed_since": NOW.isoformat()}):
+        yield Principal(subject=str(ME), roles=frozenset({Role.RESIDENT}), scope=session)
+
+
+def test_lists_and_pages_agree_on_who_sees_and_who_reads_a_case(intake):
+    random = Random(1)
+    stored = [draw_case(random, number) for number in range(10, 410)]
+    supported = {each.case_id for each in stored[::7]}
+    with intake.database.writing(Context.for_system()) as uow:
+        for case in stored:
+            uow.store(CaseStore).put(case.case_id, case)
+        for key in supported:
+            uow.store(SupporterStore).put(key, (Supporter(account_id=ME, since=NOW, from_case=key),))
+
+    def select(*alternatives):
+        with intake.database.reading() as connection:
+            return {
+                key
+                for each in alternatives
+                for key in connection.scalars(sa.select(cases.c.case_id).where(each))
+            }
+
+    for caller in list_callers(stored):
+        visibility = get_visibility(caller)
+        seen = {
+            each.case_id
+            for each in stored
+            if find_any_disclosure(caller, each, supports=each.case_id in supported)
+        }
+        found = ((each.case_id, find_disclosure(caller, each)) for each in stored)
+        read = {key for key, disclosure in found if disclosure and disclosure.access is Access.ORIGINAL}
+        assert select(is_visible(visibility)) == select(*split_visible(visibility)) == seen, caller
+        assert select(may_read_original(visibility)) == read, caller
+        assert seen
