@@ -204,6 +204,7 @@ class PartyNews(StrEnum):
 
     MEETING = "meeting"
     AGREEMENT = "agreement"
+    BROKEN = "broken"
 
 
 class CasePartiesInformed(OpenCaseEvent, frozen=True, kw_only=True):

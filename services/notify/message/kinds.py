@@ -172,6 +172,7 @@ KINDS: dict[AnyTemplate, Kind] = {
     MatterTemplate.MEETING_CLOSED: Kind.OPTIONAL,
     MatterTemplate.MEDIATION_MEETING: Kind.OPTIONAL,
     MatterTemplate.MEDIATION_AGREEMENT: Kind.OPTIONAL,
+    MatterTemplate.MEDIATION_BROKEN: Kind.OPTIONAL,
 }
 
 # They say that a life may be in danger.

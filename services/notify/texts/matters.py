@@ -112,6 +112,7 @@ class MatterTemplate(StrEnum):
     MEETING_CALLED_OFF = "meeting.called_off"
     MEDIATION_MEETING = "mediation.meeting"
     MEDIATION_AGREEMENT = "mediation.agreement"
+    MEDIATION_BROKEN = "mediation.broken"
 
 
 MATTER_TEXTS: dict[MatterTemplate, Text] = {
@@ -523,5 +524,9 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     MatterTemplate.MEDIATION_AGREEMENT: Text(
         "The agreement of your mediation is on record. Please read it, and tell the mediator of any mistake.",
         "您参加的调解已登记协议，请打开核对；内容有出入的，请告诉调解员。",
+    ),
+    MatterTemplate.MEDIATION_BROKEN: Text(
+        "The agreement of your mediation has been recorded as not kept. If you disagree, tell the mediator.",
+        "经回访，您参加的调解已登记为协议未履行，将再次调解；有不同意见的，请告诉调解员。",
     ),
 }

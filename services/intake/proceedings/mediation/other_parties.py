@@ -76,6 +76,9 @@ def _find_news(case: Case, before: Case | None) -> PartyNews | None:
     agreement = _get_agreement(case)
     if agreement is not None and (before is None or agreement != _get_agreement(before)):
         return PartyNews.AGREEMENT
+    broken = get_record(case).broken_agreement
+    if broken is not None and before is not None and broken != get_record(before).broken_agreement:
+        return PartyNews.BROKEN
     # A talk that is recorded together with the report is the reporter's account, not a meeting.
     has_met = before is not None and len(get_mediation(case).meetings) > len(get_mediation(before).meetings)
     return PartyNews.MEETING if has_met else None
