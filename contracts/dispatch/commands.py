@@ -11,6 +11,7 @@ from msgspec import UNSET, UnsetType
 from contracts.dispatch.views import OrderReceipt, ResultReceipt, StatementReceipt
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import Code, DoneAt, Version, described, limited, words
+from contracts.readers import Readers, read_by
 from contracts.rpc import Command
 from contracts.vocabulary import Evidence, SuspensionReason
 
@@ -48,7 +49,7 @@ class ContactRecord(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fi
 
     at: datetime
     channel: Code
-    note: str = ""
+    note: Annotated[str, read_by(Readers.HANDLERS)] = ""
 
 
 class HandInResult(DispatchCommand[ResultReceipt]):
@@ -61,7 +62,7 @@ class HandInResult(DispatchCommand[ResultReceipt]):
     command_id: UUID
     result_id: UUID
     order_id: UUID
-    text: Annotated[str, words(1, 5_000)]
+    text: Annotated[str, words(1, 5_000), read_by(Readers.REPORTER)]
     contact: ContactRecord
     evidence: tuple[Evidence, ...] = ()
 
@@ -78,8 +79,8 @@ class HandInStatement(DispatchCommand[StatementReceipt]):
     statement_id: UUID
     order_id: UUID
     kind: StatementKind
-    text: _Reason
-    legal_basis: Annotated[str, described("Up to 500 characters.")] = ""
+    text: Annotated[_Reason, read_by(Readers.ORDER)]
+    legal_basis: Annotated[str, described("Up to 500 characters."), read_by(Readers.ORDER)] = ""
 
 
 # The steps of a department. Its officer 经办人 takes them over HTTP, its software on the bus.
@@ -179,14 +180,14 @@ class RedirectOrder(OrderCommand):
     method: ClassVar[str] = "redirect_order"
     department: Code
     expected_version: Version | None = None
-    reason: Annotated[str, words(0, 5_000)] | UnsetType = UNSET
+    reason: Annotated[str, words(0, 5_000), read_by(Readers.ORDER)] | UnsetType = UNSET
 
 
 class RecallOrder(OrderCommand):
     """收回: take an order back from its department."""
 
     method: ClassVar[str] = "recall_order"
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.ORDER)]
     expected_version: Version | None = None
 
 
@@ -201,7 +202,7 @@ class DenyExtension(OrderCommand):
     """不予延期: deny an extension; the due time stays."""
 
     method: ClassVar[str] = "deny_extension"
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.ORDER)]
     expected_version: Version | None = None
 
 
@@ -215,14 +216,14 @@ class GrantSuspension(OrderCommand):
     method: ClassVar[str] = "grant_suspension"
     review_on: date
     expected_version: Version | None = None
-    public_reason: Annotated[str, words(0, 5_000)] | UnsetType = UNSET
+    public_reason: Annotated[str, words(0, 5_000), read_by(Readers.REPORTER)] | UnsetType = UNSET
 
 
 class DenySuspension(OrderCommand):
     """不予挂起: deny a suspension; the clock keeps running."""
 
     method: ClassVar[str] = "deny_suspension"
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.ORDER)]
     expected_version: Version | None = None
 
 
@@ -238,7 +239,7 @@ class ExcusePart(OrderCommand):
 
     method: ClassVar[str] = "excuse_part"
     department: Code
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.ORDER)]
     expected_version: Version | None = None
 
 

@@ -11,6 +11,7 @@ from contracts.dispatch.commands import DispatchCommand, OrderCommand
 from contracts.dispatch.queries import DispatchQuery
 from contracts.limits import Code, described, words
 from contracts.procedures import Restriction
+from contracts.readers import Readers, read_by
 from contracts.registry.views.duty import NightReach
 
 MAX_TEXT_LENGTH, MAX_CREW_LENGTH, MAX_PHONE_LENGTH = 2_000, 30, 30
@@ -26,7 +27,7 @@ class SuperviseOrder(OrderCommand):
     """
 
     method: ClassVar[str] = "supervise_order"
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.ORDER)]
     due_on: date
 
 
@@ -43,7 +44,7 @@ class ReportProgress(OrderCommand):
     """
 
     method: ClassVar[str] = "report_progress"
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.ORDER)]
 
 
 class SupervisionReceipt(msgspec.Struct, frozen=True, kw_only=True):
@@ -61,7 +62,7 @@ class SuperviseCase(DispatchCommand[SupervisionReceipt]):
     number: str
     community: str
     grid: str
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.ORDER)]
     due_on: date
     restriction: Restriction | UnsetType = UNSET
 
@@ -83,7 +84,7 @@ class ReportCentreProgress(DispatchCommand[SupervisionReceipt]):
     method: ClassVar[str] = "report_centre_progress"
     command_id: UUID
     case_id: UUID
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.CENTRE)]
 
 
 class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
@@ -144,7 +145,7 @@ class AssignOrder(OrderCommand):
 
     method: ClassVar[str] = "assign_order"
     assignee: Annotated[UUID, described("Somebody of `GET /department/colleagues`.")] | None = None
-    crew: Annotated[str, words(0, MAX_CREW_LENGTH)] = ""
+    crew: Annotated[str, words(0, MAX_CREW_LENGTH), read_by(Readers.DEPARTMENT)] = ""
 
 
 class AddOrderNote(OrderCommand):
@@ -154,7 +155,7 @@ class AddOrderNote(OrderCommand):
     """
 
     method: ClassVar[str] = "add_order_note"
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.DEPARTMENT)]
 
 
 class DutyPhone(msgspec.Struct, frozen=True, kw_only=True):

@@ -30,6 +30,7 @@ def conclude(actors: Actors, days: Days) -> None:
     actors.post(COMMITTEE, f"{dispute}/mediation/meetings", {"on": days.on(_CONCLUDED), "text": meeting})
     agreement = {
         "finding": "agreed_in_writing",
+        "facts": "402的孩子晚上在屋里拍球，影响302休息，两家为此多次争吵。",
         "text": "402一周内在客厅铺上地垫，晚上九点以后不在屋里拍球；302有事先打电话，不再砸门。",
         "evidence": [actors.upload(COMMITTEE, PAPER)],
         "follow_up_on": days.on(-8),

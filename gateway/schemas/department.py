@@ -4,9 +4,19 @@ from typing import Any, ClassVar
 
 import marshmallow as ma
 from marshmallow import fields, validate
+from msgspec import Struct
 
-from contracts.dispatch.commands import AskExtension, AskSuspension, CompleteOrder, ContactRecord, ReturnOrder
+from contracts.dispatch.commands import (
+    AskExtension,
+    AskSuspension,
+    CompleteOrder,
+    ContactRecord,
+    HandInResult,
+    HandInStatement,
+    ReturnOrder,
+)
 from contracts.limits import MAX_TEXT_LENGTH, length
+from contracts.readers import KEYWORD, get_readers
 from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Strict, Text, evidence
 
@@ -37,9 +47,10 @@ class _HandedIn(Strict):
             raise ma.ValidationError({name: ["required"] for name in missing})
 
 
-def _make_text_field() -> Text:
+def _make_text_field(message: type[Struct]) -> Text:
     description = f"1 to {MAX_TEXT_LENGTH:,} characters. {_OR_NAME}"
-    return Text(metadata={"description": description, **length(1, MAX_TEXT_LENGTH)})
+    readers = {KEYWORD: get_readers(message, "text").value}
+    return Text(metadata={"description": description, **length(1, MAX_TEXT_LENGTH), **readers})
 
 
 def _make_sha256_field() -> Text:
@@ -50,13 +61,20 @@ class _Statement(_HandedIn):
     NAMES = ("statement_id", "statement_sha256")
     CONTENT = ("text",)
 
-    text = _make_text_field()
+    text = _make_text_field(HandInStatement)
     statement_id = fields.UUID()
     statement_sha256 = _make_sha256_field()
 
 
 class _ReturnStatement(_Statement):
-    legal_basis = Text(load_default="", metadata={"description": "Up to 500 characters.", **length(0, 500)})
+    legal_basis = Text(
+        load_default="",
+        metadata={
+            "description": "Up to 500 characters.",
+            **length(0, 500),
+            KEYWORD: get_readers(HandInStatement, "legal_basis").value,
+        },
+    )
 
 
 class _OptionalStatement(_Statement):
@@ -67,7 +85,7 @@ class _Result(_HandedIn):
     NAMES = _RESULT
     CONTENT = ("text", "contact")
 
-    text = _make_text_field()
+    text = _make_text_field(HandInResult)
     contact = nested_struct(ContactRecord)
     evidence = evidence()
     result_id = fields.UUID()

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from contracts.dispatch.commands import NO_ANSWER
+from contracts.readers import KEYWORD
 from gateway.openapi import describe_all_routes
 from ops.cell import REPOSITORY
 
@@ -241,10 +242,11 @@ def _choose_input_type(name: str, schema: dict[str, Any]) -> Field:
 
 
 def _build_text_field(schema: dict[str, Any]) -> Field:
-    """Return a text field with the length limit that its service enforces."""
+    """Return a text field with its readers and the length limit that its service enforces."""
     least, most = schema.get("x-minLength", 0), schema.get("x-maxLength", 0)
     limits = {"least": least, "most": most} if most else {}
-    return {"kind": "text" if most > _MAX_LINE_CHARS else "line", **limits}
+    readers = {"readers": schema[KEYWORD]} if KEYWORD in schema else {}
+    return {"kind": "text" if most > _MAX_LINE_CHARS else "line", **limits, **readers}
 
 
 def render_forms() -> str:

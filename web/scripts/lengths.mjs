@@ -1,4 +1,4 @@
-// Write the length limits of the API's text fields as constants, since generated types hold no values:
+// Write the length limits and the readers of the API's text fields as constants, since generated types hold no values:
 // node scripts/lengths.mjs openapi.json lengths.ts
 import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -17,7 +17,8 @@ function lengthOf(schema) {
   const text = schema.items ?? schema.anyOf?.[0] ?? schema
   const minlength = text['x-minLength'] ?? text.minLength ?? 0
   const maxlength = text['x-maxLength'] ?? text.maxLength
-  return maxlength && `{ minlength: ${minlength}, maxlength: ${maxlength} }`
+  const readers = text['x-readers'] ? `, readers: '${text['x-readers']}' as const` : ''
+  return maxlength && `{ minlength: ${minlength}, maxlength: ${maxlength}${readers} }`
 }
 
 /** One constant for each schema, so that a page loads only the limits that it uses. */

@@ -7,6 +7,7 @@ import OutcomeSheet from '../src/case/mediation/OutcomeSheet.vue'
 import ReferralForm from '../src/case/mediation/ReferralForm.vue'
 import PetitionPanel from '../src/case/petition/Panel.vue'
 import PetitionSheets from '../src/case/petition/Sheets.vue'
+import ConclusionForm from '../src/case/proceedings/ConclusionForm.vue'
 import ServiceForm from '../src/desk/catalogue/ServiceForm.vue'
 import { departments } from '../src/district/names'
 import { openOutbox } from '../src/outbox/outbox'
@@ -101,8 +102,38 @@ test('a dispute is referred to the justice bureau', async () => {
 
 test('parties who do not agree are told their options', async () => {
   const conclusion = { finding: 'not_agreed', department: 'COM', on: '2026-03-09' }
-  const props = { view: { proceeding: {} }, caseView: caseView(), persons: {}, mediatorName: '', conclusion, text: '' }
+  const props = {
+    view: { proceeding: {} },
+    caseView: caseView(),
+    persons: {},
+    mediatorName: '',
+    conclusion,
+    text: '',
+    facts: '',
+  }
   expect(await print(openAs('committee', OutcomeSheet, props), '终止调解告知书')).toContain('12348')
+})
+
+test.each(['双方因漏水发生争议', ''])('an agreement has the mediator’s facts “%s”, never the report', async facts => {
+  const conclusion = { finding: 'agreed_in_writing', department: 'COM', on: '2026-03-09' }
+  const dispute = caseView({ text: '他天天打牌，打12070007103找我' })
+  const props = { view: { proceeding: {} }, caseView: dispute, persons: {}, mediatorName: '', conclusion, facts }
+  const paper = await print(openAs('committee', OutcomeSheet, { ...props, text: '重做防水' }), '人民调解协议书')
+  expect(paper).toMatch(new RegExp(`争议事项${facts}经调解.*重做防水`))
+  expect(paper).not.toMatch(/打牌|12070007103/)
+})
+
+test('a written agreement needs the facts, and its form says that every party reads them', async () => {
+  const view = { case_id: 'c', findings: ['agreed_in_writing'], proceeding: { mediation: { consents: [{}, {}] } } }
+  const { fill, tick, press, says, posts } = openAs('committee', ConclusionForm, { view, part: 'mediation' })
+  await says('谁能看到：当事各方')
+  await tick('达成书面协议')
+  await fill('协议内容', '重做防水')
+  await press('提交结论')
+  await says('请填写')
+  await fill('纠纷主要事实', '漏水')
+  await press('提交结论')
+  await posts(['/cases/c/conclusion', { facts: '漏水', text: '重做防水' }])
 })
 
 test.each([

@@ -9,6 +9,7 @@ from msgspec import UNSET, Struct, UnsetType
 from contracts.intake.commands.cases import CaseCommand, IntakeCommand
 from contracts.intake.views.applications import CatalogueReceipt
 from contracts.limits import MAX_TEXT_LENGTH, Code, Version, described, limited, words
+from contracts.readers import Readers, read_by
 from contracts.vocabulary import ChosenPlace, Evidence
 
 _Name = Annotated[str, limited(minLength=1, maxLength=60)]
@@ -63,7 +64,9 @@ class TakeApplication(CaseCommand):
     grid: Code | None = None
     received: _Received = ()
     evidence: tuple[Evidence, ...] = ()
-    text: Annotated[str, limited(maxLength=2000), described("A remark for those who decide.")] = ""
+    text: Annotated[
+        str, limited(maxLength=2000), described("A remark for those who decide."), read_by(Readers.REPORTER)
+    ] = ""
     errand: Annotated[UUID, described("The errand that has brought the application.")] | None = None
     photos: _Photos | UnsetType = UNSET
     found_grid: Code | UnsetType = UNSET
@@ -92,7 +95,13 @@ class SupplyPapers(CaseCommand):
     evidence: tuple[Evidence, ...] = ()
     photos: _Photos | UnsetType = UNSET
     text: (
-        Annotated[str, limited(maxLength=500), described("The window's note for the applicant.")] | UnsetType
+        Annotated[
+            str,
+            limited(maxLength=500),
+            described("The window's note for the applicant."),
+            read_by(Readers.REPORTER),
+        ]
+        | UnsetType
     ) = UNSET
     on_absence: OnAbsence | UnsetType = UNSET
     expected_version: Version | None = None
@@ -102,5 +111,5 @@ class VoidCertificate(CaseCommand):
     """作废证明: void a certificate that was issued by mistake, until its case is archived."""
 
     method: ClassVar[str] = "void_certificate"
-    reason: Annotated[str, words(1, MAX_TEXT_LENGTH)]
+    reason: Annotated[str, words(1, MAX_TEXT_LENGTH), read_by(Readers.REPORTER)]
     expected_version: Version | None = None

@@ -19,6 +19,7 @@ from contracts.limits import (
     one_of,
     words,
 )
+from contracts.readers import Readers, read_by
 from contracts.rpc import Command
 from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, RefusalReason, Role
 
@@ -30,11 +31,12 @@ _AccusedRole = Annotated[
     described("Nobody with this role sees the complaint. The staff of communities never do."),
 ]
 _Address = Annotated[str, words(0, MAX_PLACE_LENGTH)]
-_PassReason = Annotated[str, words(1, MAX_TEXT_LENGTH, more=", shown on the timeline: why the work passes")]
+_PassReason = Annotated[str, words(1, MAX_TEXT_LENGTH, more=": why the work passes")]
 Buildings = Annotated[tuple[Code, ...], limited(maxItems=1000)]
 _AfarReason = Annotated[
     str,
-    words(1, MAX_TEXT_LENGTH, more=", shown on the timeline: why you check from afar or without a position"),
+    words(1, MAX_TEXT_LENGTH, more=": why you check from afar or without a position"),
+    read_by(Readers.HANDLERS),
 ]
 
 
@@ -200,7 +202,9 @@ class SettleOnSpot(CaseCommand):
     worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
     grid: Code | UnsetType = UNSET
     category: Code
-    text: Annotated[str, words(0, MAX_TEXT_LENGTH, more="; with a photo, none are needed")] = ""
+    text: Annotated[
+        str, words(0, MAX_TEXT_LENGTH, more="; with a photo, none are needed"), read_by(Readers.REPORTER)
+    ] = ""
     occurred_at: datetime
     before: tuple[Evidence, ...]
     after: tuple[Evidence, ...]
@@ -232,7 +236,7 @@ class AskReporter(CaseCommand):
     """Ask the reporter a question; the case waits two working days for the answer."""
 
     method: ClassVar[str] = "ask_reporter"
-    question: _Words
+    question: Annotated[_Words, read_by(Readers.REPORTER)]
     expected_version: Version | None = None
 
 
@@ -240,7 +244,7 @@ class AskByDepartment(CaseCommand):
     """询问上报人: ask the reporter a question about a signed order. The clock keeps running."""
 
     method: ClassVar[str] = "ask_by_department"
-    question: _Words
+    question: Annotated[_Words, read_by(Readers.REPORTER)]
     expected_version: Version | None = None
 
 
@@ -251,7 +255,11 @@ class AnswerQuestion(CaseCommand):
     """
 
     method: ClassVar[str] = "answer_question"
-    text: Annotated[str, words(0, MAX_TEXT_LENGTH, more="; with an attachment, none are needed")] = ""
+    text: Annotated[
+        str,
+        words(0, MAX_TEXT_LENGTH, more="; with an attachment, none are needed"),
+        read_by(Readers.REPORTER),
+    ] = ""
     evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None
 
@@ -277,7 +285,7 @@ class CorrectPlace(CaseCommand):
 
     method: ClassVar[str] = "correct_place"
     worked_out: ClassVar[tuple[str, ...]] = ("found_place",)
-    reason: _Words
+    reason: Annotated[_Words, read_by(Readers.HANDLERS)]
     point: Point | None = None
     address: _Address | None = None
     grid: Code | None = None
@@ -346,7 +354,7 @@ class RedactCase(CaseCommand):
     """
 
     method: ClassVar[str] = "redact_case"
-    text: _Words
+    text: Annotated[_Words, read_by(Readers.REPORTER)]
     with_place: Annotated[bool, described("Whether they get the report's address and point too.")] = False
     with_files: Annotated[bool, described("Whether they get the files that the report has now.")] = False
     expected_version: Version | None = None
@@ -370,7 +378,9 @@ class SplitCase(CaseCommand):
     method: ClassVar[str] = "split_case"
     second_id: UUID
     text: Annotated[
-        str, words(1, MAX_TEXT_LENGTH, more=": what the second case is about, in the reporter's words")
+        str,
+        words(1, MAX_TEXT_LENGTH, more=": what the second case is about, in the reporter's words"),
+        read_by(Readers.REPORTER),
     ]
     expected_version: Version | None = None
 
@@ -399,7 +409,7 @@ class ClassifyCase(CaseCommand):
     lead: Code | None = None
     co_handlers: Annotated[tuple[Code, ...], limited(maxItems=10)] = ()
     expected_version: Version | None = None
-    heard: _Words | UnsetType = UNSET
+    heard: Annotated[_Words, read_by(Readers.REPORTER)] | UnsetType = UNSET
 
 
 class PassCheck(CaseCommand):
@@ -411,7 +421,7 @@ class PassCheck(CaseCommand):
     expected_version: Version | None = None
     done_at: DoneAt | UnsetType | None = UNSET
     afar_reason: _AfarReason | UnsetType | None = UNSET
-    reason: _PassReason | UnsetType | None = UNSET
+    reason: Annotated[_PassReason, read_by(Readers.REPORTER)] | UnsetType | None = UNSET
 
 
 class FailCheck(CaseCommand):
@@ -422,7 +432,7 @@ class FailCheck(CaseCommand):
     """
 
     method: ClassVar[str] = "fail_check"
-    reason: _Words
+    reason: Annotated[_Words, read_by(Readers.REPORTER)]
     evidence: tuple[Evidence, ...] = ()
     point: Point | None = None
     expected_version: Version | None = None
@@ -451,7 +461,7 @@ class RecordDissatisfied(CaseCommand):
     """
 
     method: ClassVar[str] = "record_dissatisfied"
-    reason: _Words
+    reason: Annotated[_Words, read_by(Readers.REPORTER)]
     channel: PersonsChannel
     expected_version: Version | None = None
     done_at: DoneAt | UnsetType | None = UNSET
@@ -483,7 +493,7 @@ class ReopenCase(CaseCommand):
     """
 
     method: ClassVar[str] = "reopen_case"
-    reason: _Words
+    reason: Annotated[_Words, read_by(Readers.REPORTER)]
     expected_version: Version | None = None
 
 

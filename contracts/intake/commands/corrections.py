@@ -5,9 +5,10 @@ from uuid import UUID
 
 from contracts.intake.commands.cases import CaseCommand
 from contracts.limits import MAX_TEXT_LENGTH, Code, Version, described, limited, words
+from contracts.readers import Readers, read_by
 from contracts.vocabulary import Evidence
 
-_Reason = Annotated[str, words(1, MAX_TEXT_LENGTH, more=", shown on the timeline")]
+_Reason = Annotated[str, words(1, MAX_TEXT_LENGTH)]
 
 
 class CorrectCategory(CaseCommand):
@@ -21,7 +22,7 @@ class CorrectCategory(CaseCommand):
 
     method: ClassVar[str] = "correct_category"
     category: Code
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.HANDLERS)]
     lead: Code | None = None
     co_handlers: Annotated[tuple[Code, ...], limited(maxItems=10)] | None = None
     expected_version: Version | None = None
@@ -31,7 +32,7 @@ class UnmergeCase(CaseCommand):
     """撤销并案: take a report out of its main case; it waits to be classified again."""
 
     method: ClassVar[str] = "unmerge_case"
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.REPORTER)]
     expected_version: Version | None = None
 
 
@@ -49,7 +50,7 @@ class RestoreCase(CaseCommand):
     """
 
     method: ClassVar[str] = "restore_case"
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.REPORTER)]
     expected_version: Version | None = None
 
 
@@ -57,7 +58,7 @@ class ResumeTriage(CaseCommand):
     """不再等待答复: go on without the reporter's answer, which can still be given afterwards."""
 
     method: ClassVar[str] = "resume_triage"
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.STAFF)]
     expected_version: Version | None = None
 
 
@@ -69,7 +70,7 @@ class AddText(CaseCommand):
     """
 
     method: ClassVar[str] = "add_text"
-    text: Annotated[str, words(1, MAX_TEXT_LENGTH)]
+    text: Annotated[str, words(1, MAX_TEXT_LENGTH), read_by(Readers.REPORTER)]
     evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None
 
@@ -83,7 +84,7 @@ class RemoveEvidence(CaseCommand):
 
     method: ClassVar[str] = "remove_evidence"
     media: Annotated[UUID, described("A file of the stage `report` in `GET /cases/{case_id}/evidence`.")]
-    reason: Annotated[str, words(0, MAX_TEXT_LENGTH, more=", shown on the timeline")] = ""
+    reason: Annotated[str, words(0, MAX_TEXT_LENGTH), read_by(Readers.REPORTER)] = ""
     expected_version: Version | None = None
 
 
@@ -97,7 +98,7 @@ class CorrectResult(CaseCommand):
     """
 
     method: ClassVar[str] = "correct_result"
-    text: _Reason
+    text: Annotated[_Reason, read_by(Readers.REPORTER)]
     media: Annotated[UUID | None, described("A wrong file of the latest result, to be removed.")] = None
     evidence: tuple[Evidence, ...] = ()
     expected_version: Version | None = None
@@ -124,7 +125,7 @@ class RuleOnResultTime(CaseCommand):
 
     method: ClassVar[str] = "rule_on_result_time"
     accepted: bool
-    reason: _Reason
+    reason: Annotated[_Reason, read_by(Readers.HANDLERS)]
     expected_version: Version | None = None
 
 
@@ -135,5 +136,7 @@ class AnswerHelpRequest(CaseCommand):
     """
 
     method: ClassVar[str] = "answer_help_request"
-    text: Annotated[str, words(0, MAX_TEXT_LENGTH, more="; a danger needs none")] = ""
+    text: Annotated[
+        str, words(0, MAX_TEXT_LENGTH, more="; a danger needs none"), read_by(Readers.REPORTER)
+    ] = ""
     danger: bool = False

@@ -9,8 +9,9 @@ import msgspec
 from contracts.intake.commands.cases import Buildings, IntakeCommand
 from contracts.intake.views.incidents import IncidentReceipt, Supply
 from contracts.limits import Code, Version, described, limited
+from contracts.readers import Readers, read_by
 
-_Title = Annotated[str, limited(minLength=2, maxLength=60)]
+_Title = Annotated[str, limited(minLength=2, maxLength=60), read_by(Readers.PUBLIC)]
 _Text = Annotated[str, limited(minLength=1, maxLength=300)]
 _Places = Annotated[tuple[Code, ...], limited(minItems=1, maxItems=200)]
 
@@ -45,7 +46,7 @@ class OpenIncident(IncidentCommand):
 
     method: ClassVar[str] = "open_incident"
     terms: IncidentTerms
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.PUBLIC)]
     estimate: datetime | None = None
     starts_at: datetime | None = None
     urgent: Annotated[bool, described("Whether it is announced as a danger, also at night.")] = False
@@ -75,7 +76,7 @@ class PostIncidentUpdate(IncidentCommand):
     """Publish a progress update. `estimate` replaces the previous one; omit it if the end is unknown."""
 
     method: ClassVar[str] = "post_incident_update"
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.PUBLIC)]
     estimate: datetime | None = None
 
 
@@ -93,7 +94,7 @@ class EndIncident(IncidentCommand):
     """
 
     method: ClassVar[str] = "end_incident"
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.PUBLIC)]
     restored: (
         Annotated[Buildings, described("By default the whole area. Send an empty list to restore nothing.")]
         | None
@@ -109,11 +110,11 @@ class DismissIncident(IncidentCommand):
     """Dismiss a proposal, or call off an incident: its order is recalled, its reports go back to triage."""
 
     method: ClassVar[str] = "dismiss_incident"
-    reason: _Text
+    reason: Annotated[_Text, read_by(Readers.HANDLERS)]
 
 
 class NoteOnIncident(IncidentCommand):
     """Write a note for colleagues and the next shift. Neither the public nor the lead reads it."""
 
     method: ClassVar[str] = "note_on_incident"
-    text: Annotated[str, limited(minLength=1, maxLength=2000)]
+    text: Annotated[str, limited(minLength=1, maxLength=2000), read_by(Readers.STAFF)]

@@ -9,6 +9,7 @@ from msgspec import UNSET, UnsetType
 from contracts.intake.commands.cases import CaseCommand
 from contracts.intake.views.mediation import PartyConsent
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH, Code, Version, described, limited, words
+from contracts.readers import Readers, read_by
 from contracts.vocabulary import ChosenPlace, Point, Role
 
 MIN_PARTIES, MAX_PARTIES = 2, 10
@@ -29,11 +30,13 @@ class RecordDispute(CaseCommand):
     method: ClassVar[str] = "record_dispute"
     worked_out: ClassVar[tuple[str, ...]] = ("found_grid", "found_place")
     category: Code | None = None
-    text: Annotated[str, words(1, MAX_TEXT_LENGTH)]
+    text: Annotated[str, words(1, MAX_TEXT_LENGTH), read_by(Readers.REPORTER)]
     occurred_at: datetime
     violence: Violence
     parties: Annotated[tuple[UUID, ...], limited(maxItems=MAX_PARTIES)] = ()
-    terms: Annotated[str, words(0, MAX_TEXT_LENGTH, more=": what all parties have freely agreed")] = ""
+    terms: Annotated[
+        str, words(0, MAX_TEXT_LENGTH, more=": what all parties have freely agreed"), read_by(Readers.PARTIES)
+    ] = ""
     follow_up_on: date | None = None
     grid: Code | None = None
     building: Code | None = None
@@ -63,13 +66,10 @@ class OpenMediation(CaseCommand):
 
 
 class RecordMediationMeeting(CaseCommand):
-    """调解记录: record a meeting of the parties. The reporter can read it.
-
-    Record separate talks with one party as internal notes instead.
-    """
+    """调解记录: record a meeting of the parties, who learn its day and read no text."""
 
     method: ClassVar[str] = "record_mediation_meeting"
     on: date
-    text: Annotated[str, words(1, MAX_TEXT_LENGTH)]
+    text: Annotated[str, words(1, MAX_TEXT_LENGTH), read_by(Readers.HANDLERS)]
     violence: Violence = False
     expected_version: Version | None = None

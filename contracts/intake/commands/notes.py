@@ -6,6 +6,7 @@ from uuid import UUID
 from contracts.intake.commands.cases import IntakeCommand
 from contracts.intake.views.notes import NoteReceipt, ReplyReceipt
 from contracts.limits import described, limited
+from contracts.readers import Readers, read_by
 
 _Text = Annotated[str, limited(minLength=1, maxLength=5_000)]
 
@@ -19,7 +20,7 @@ class AddNote(IntakeCommand[NoteReceipt]):
     method: ClassVar[str] = "add_note"
     command_id: UUID
     case_id: UUID
-    text: _Text
+    text: Annotated[_Text, read_by(Readers.STAFF)]
     to: Annotated[UUID, described("A colleague of `GET /cases/{case_id}/colleagues`.")] | None = None
 
 

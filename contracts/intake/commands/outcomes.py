@@ -4,6 +4,7 @@ from typing import Annotated, ClassVar
 
 from contracts.intake.commands.cases import CaseCommand, PersonsChannel
 from contracts.limits import MAX_TEXT_LENGTH, Version, described, limited
+from contracts.readers import Readers, read_by
 
 
 class AnswerOutcome(CaseCommand):
@@ -17,7 +18,7 @@ class AnswerOutcome(CaseCommand):
     fixed: Annotated[bool | None, described("Null records a call or a visit that reached nobody.")]
     channel: PersonsChannel
     score: Annotated[int, limited(minimum=1, maximum=5)] | None = None
-    reason: Annotated[str, limited(maxLength=MAX_TEXT_LENGTH)] = ""
+    reason: Annotated[str, limited(maxLength=MAX_TEXT_LENGTH), read_by(Readers.REPORTER)] = ""
     expected_version: Version | None = None
 
 
@@ -25,4 +26,4 @@ class ShareResult(CaseCommand):
     """Write or correct the result that the reporters of all cases merged into this one read."""
 
     method: ClassVar[str] = "share_result"
-    text: Annotated[str, limited(minLength=1, maxLength=300)]
+    text: Annotated[str, limited(minLength=1, maxLength=300), read_by(Readers.MERGED)]

@@ -5,6 +5,7 @@ from uuid import UUID
 
 from contracts.intake.commands.cases import CaseCommand
 from contracts.limits import MAX_TEXT_LENGTH, words
+from contracts.readers import Readers, read_by
 
 MAX_POST_LENGTH = 60
 
@@ -16,16 +17,18 @@ class AcceptPetition(CaseCommand):
     """
 
     method: ClassVar[str] = "accept_petition"
-    leader_post: Annotated[str, words(0, MAX_POST_LENGTH, more=": the leader, whom a backlog case needs")] = (
-        ""
-    )
+    leader_post: Annotated[
+        str,
+        words(0, MAX_POST_LENGTH, more=": the leader, whom a backlog case needs"),
+        read_by(Readers.REPORTER),
+    ] = ""
 
 
 class NamePetitionLeader(CaseCommand):
     """领导包案: name or change the post of the leader who is responsible for a petition."""
 
     method: ClassVar[str] = "name_petition_leader"
-    leader_post: Annotated[str, words(1, MAX_POST_LENGTH)]
+    leader_post: Annotated[str, words(1, MAX_POST_LENGTH), read_by(Readers.REPORTER)]
 
 
 class LinkPetition(CaseCommand):
@@ -46,4 +49,6 @@ class RequestPetitionReview(CaseCommand):
     """
 
     method: ClassVar[str] = "request_petition_review"
-    text: Annotated[str, words(1, MAX_TEXT_LENGTH, more=": what is wrong with the answer")]
+    text: Annotated[
+        str, words(1, MAX_TEXT_LENGTH, more=": what is wrong with the answer"), read_by(Readers.REPORTER)
+    ]

@@ -10,6 +10,7 @@ from contracts.intake.commands.mediation import Violence
 from contracts.intake.views.cases import Channel
 from contracts.limits import MAX_TEXT_LENGTH, Version, described, limited, words
 from contracts.procedures import Finding
+from contracts.readers import Readers, read_by
 from contracts.vocabulary import Evidence
 
 MAX_REFERENCE_LENGTH = 60
@@ -26,9 +27,21 @@ class ConcludeCase(CaseCommand):
     method: ClassVar[str] = "conclude_case"
     finding: Finding
     text: Annotated[
-        str, words(1, MAX_TEXT_LENGTH, more=": the decision with its reasons, or the agreed terms")
+        str,
+        words(1, MAX_TEXT_LENGTH, more=": the decision with its reasons, or the agreed terms"),
+        read_by(Readers.PARTIES),
     ]
-    reference: Annotated[str, words(0, MAX_REFERENCE_LENGTH, more=": the number of the decision")] = ""
+    facts: (
+        Annotated[
+            str,
+            words(0, MAX_TEXT_LENGTH, more=": the facts of a dispute, as the mediator states them"),
+            read_by(Readers.PARTIES),
+        ]
+        | UnsetType
+    ) = UNSET
+    reference: Annotated[
+        str, words(0, MAX_REFERENCE_LENGTH, more=": the number of the decision"), read_by(Readers.PARTIES)
+    ] = ""
     evidence: tuple[Evidence, ...] = ()
     follow_up_on: (
         Annotated[date, described("By when to ask whether an agreement was kept; in seven days by default.")]
@@ -54,7 +67,11 @@ class FollowUpCase(CaseCommand):
 
     method: ClassVar[str] = "follow_up_case"
     holds: Annotated[bool, described("Whether the result was handed over, or the agreement kept.")]
-    text: Annotated[str, words(0, MAX_TEXT_LENGTH, more="; required if the result does not hold")] = ""
+    text: Annotated[
+        str,
+        words(0, MAX_TEXT_LENGTH, more="; required if the result does not hold"),
+        read_by(Readers.HANDLERS),
+    ] = ""
     score: Annotated[int, limited(minimum=1, maximum=5)] | None = None
     channel: PersonsChannel = Channel.PHONE
     violence: Violence = False

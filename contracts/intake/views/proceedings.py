@@ -61,15 +61,17 @@ class ProceedingView(msgspec.Struct, frozen=True, kw_only=True):
     """A case's record, as far as the caller may read it, and the steps that the caller may take.
 
     Until the case is answered, only its lead gets the conclusion. `findings` are the conclusions that the
-    procedure allows. The gateway adds `mediator_name` for staff. `broken_terms` is the text of the broken
-    agreement.
+    procedure allows. The gateway adds `mediator_name` for staff. `facts` is the mediator's statement of
+    the facts. `broken_terms` and `broken_facts` are those of the broken agreement.
     """
 
     case_id: UUID
     procedure: Procedure
     proceeding: CaseProceeding
     conclusion_text: str = ""
+    facts: str = ""
     broken_terms: str = ""
+    broken_facts: str = ""
     mediator_name: str = ""
     findings: tuple[Finding, ...] = ()
     actions: tuple[CaseAction, ...] = ()

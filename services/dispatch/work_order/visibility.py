@@ -5,8 +5,10 @@ from collections.abc import Iterable
 import msgspec
 
 from chassis.principal import Principal
+from contracts.dispatch.commands import ContactRecord, HandInResult
 from contracts.dispatch.views import EndingView, OrderEntry, OrderView, PartView, RequestView
 from contracts.procedures import CENTRE
+from contracts.readers import AS_HANDLER, AS_REPORTER, Readers, get_readers
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order.decision import get_due_time, is_open_to
@@ -16,8 +18,16 @@ from services.dispatch.work_order.reads import OrderDetails
 from services.dispatch.work_order.work_order import WorkOrder, find_own_party
 from services.visibility import SEES_COMMUNITY, SEES_DISTRICT, AccessScope, get_visibility
 
-_CONTACT_NOTE = ("contact_note",)
-_CONTACT = ("contact_channel", "contact_at", *_CONTACT_NOTE)
+# Who reads an entry of a history. All other steps are requests and decisions, which stay within the order.
+_RESULTS: dict[str, Readers] = dict.fromkeys(
+    (Step.COMPLETE, Step.COMPLETE_PART), get_readers(HandInResult, "text")
+)
+# Which of an entry's readers get a detail. One that is not listed, such as `account`, is for the centre.
+_DETAILS = {
+    **dict.fromkeys(("text", "contact_channel", "contact_at"), Readers.REPORTER),
+    **dict.fromkeys(("to", "next", "days", "cause", "review_on", "due_on", "role"), Readers.ORDER),
+    "contact_note": get_readers(ContactRecord, "note"),
+}
 
 
 def may_see(principal: Principal, found: OrderDetails) -> bool:
@@ -92,31 +102,30 @@ def build_view(principal: Principal, found: OrderDetails) -> OrderView:
 def filter_history(
     principal: Principal, order: WorkOrder, entries: Iterable[OrderEntry]
 ) -> tuple[OrderEntry, ...]:
-    """Return the entries of an order's history that the caller may read.
+    """Return the entries of an order's history that the caller may read, with the details that they may.
 
-    Everybody who sees a part may read its result. The record of the contact with the reporter may be read by
-    the department that made the contact and by staff; the reporter may read it without the department's note.
-    Requests and decisions may be read by the department concerned, the lead and district staff.
+    The lead and district staff read every entry. A co-handler reads its own, and the lead's result.
     """
     own = find_own_party(principal, order)
-    if not principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR):
-        entries = [_hide_details(each, ("account",)) for each in entries]
-    if own == order.lead or principal.has(*SEES_DISTRICT):
-        return tuple(entries)
+    is_inside = own == order.lead or principal.has(*SEES_DISTRICT)
     is_staff = principal.has(*SEES_COMMUNITY, Role.GRID_WORKER) and not order.restriction.confidential
-    hidden = _CONTACT_NOTE if own is None else _CONTACT
-    return tuple(
-        each if is_staff or each.department == own else _hide_details(each, hidden)
-        for each in entries
-        if each.department == own
-        or each.step == Step.COMPLETE
-        or (each.step == Step.COMPLETE_PART and own is None)
-    )
-
-
-def _hide_details(entry: OrderEntry, hidden: tuple[str, ...]) -> OrderEntry:
-    detail = {name: value for name, value in entry.detail.items() if name not in hidden}
-    return msgspec.structs.replace(entry, detail=detail)
+    is_centre = principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR)
+    shown = []
+    for entry in entries:
+        circles = AS_HANDLER if is_staff else AS_REPORTER
+        if is_inside or entry.department == own:
+            circles = AS_HANDLER | {Readers.ORDER}
+        elif own is not None and entry.step != Step.COMPLETE:
+            continue
+        if is_centre:
+            circles |= {Readers.CENTRE}
+        if _RESULTS.get(entry.step, Readers.ORDER) in circles:
+            names = [name for name in entry.detail if _DETAILS.get(name, Readers.CENTRE) in circles]
+            # How the lead reached the reporter is no business of a co-handler.
+            is_foreign = own is not None and Readers.HANDLERS not in circles
+            detail = {name: entry.detail[name] for name in names if name == "text" or not is_foreign}
+            shown.append(msgspec.structs.replace(entry, detail=detail))
+    return tuple(shown)
 
 
 def _build_common_view(found: OrderDetails) -> OrderView:

@@ -1,5 +1,6 @@
 """The handlers that the procedures share; each procedure adds its own rules."""
 
+from collections.abc import Sequence
 from operator import attrgetter
 from uuid import UUID
 
@@ -15,17 +16,18 @@ from chassis.processing.queries import answer
 from contracts.intake.commands.proceedings import ConcludeCase, FollowUpCase
 from contracts.intake.proceeding_queries import GetProceeding
 from contracts.intake.views.cases import CaseReceipt
-from contracts.intake.views.proceedings import CaseProceeding, ProceedingView
+from contracts.intake.views.proceedings import CaseProceeding, Conclusion, ProceedingView
 from contracts.procedures import STAFF, Finding, Procedure
 from contracts.vocabulary import Role
 from services.intake.case.access.disclosure import Access, Disclosure
 from services.intake.case.handlers.later_words import save_objection
 from services.intake.case.lifecycle import procedure_guards
 from services.intake.case.lifecycle.actions import list_procedure_actions
+from services.intake.case.lifecycle.advancing import Entry
 from services.intake.case.lifecycle.permissions import is_lead
 from services.intake.case.model.case import Case
 from services.intake.case.model.proceeding import get_mediation, get_record
-from services.intake.case.model.states import SIX_STEPS, State
+from services.intake.case.model.states import SIX_STEPS, State, Step
 from services.intake.case.queries.cases import load_visible
 from services.intake.case.store import reads
 from services.intake.case.store.repository import CaseStore
@@ -75,15 +77,10 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
             return ProceedingView(case_id=case.case_id, procedure=case.procedure, proceeding=CaseProceeding())
         record = _filter_record(case, principal, disclosure)
         findings = absences.list_findings(case, list_visible_absences(connection, case, principal))
-        text, broken_terms = _load_texts(connection, case.case_id, record)
-    if not (disclosure.access is Access.ORIGINAL or is_lead(case, principal)):
-        text, broken_terms = mask_numbers(text), mask_numbers(broken_terms)
-    return ProceedingView(
-        case_id=case.case_id,
-        procedure=case.procedure,
-        proceeding=record,
-        conclusion_text=text,
-        broken_terms=broken_terms,
+        is_masked = not (disclosure.access is Access.ORIGINAL or is_lead(case, principal))
+        view = _load_view(connection, case, record, is_masked=is_masked)
+    return replace(
+        view,
         findings=findings,
         actions=(
             *list_procedure_actions(case, principal),
@@ -95,25 +92,38 @@ def get_proceeding(database: Database, principal: Principal, query: GetProceedin
 def _find_view_of_party(connection: Connection, principal: Principal, case_id: UUID) -> ProceedingView | None:
     """Return a mediation as a party other than its reporter may read it; None for any other caller."""
     case = None if principal.has(*STAFF, Role.DEPARTMENT) else reads.find_case(connection, case_id)
-    record = None if case is None else other_parties.build_record(case, principal.account)
-    if record is None:
+    if case is None or (record := other_parties.build_record(case, principal.account)) is None:
         return None
-    text, broken_terms = map(mask_numbers, _load_texts(connection, case_id, record))
+    return _load_view(connection, case, record, is_masked=True)
+
+
+def _load_view(
+    connection: Connection, case: Case, record: CaseProceeding, *, is_masked: bool
+) -> ProceedingView:
+    """Return a record with the texts of its conclusion and of its broken agreement."""
+    has_texts = record.conclusion or record.broken_agreement
+    entries = reads.load_timeline(connection, case.case_id) if has_texts else ()
+
+    def find(of: Conclusion | None, name: str) -> str:
+        text = "" if of is None else _find_text(entries, of, name)
+        return mask_numbers(text) if is_masked else text
+
     return ProceedingView(
-        case_id=case_id,
-        procedure=Procedure.DISPUTE,
+        case_id=case.case_id,
+        procedure=case.procedure,
         proceeding=record,
-        conclusion_text=text,
-        broken_terms=broken_terms,
+        conclusion_text=find(record.conclusion, "text"),
+        facts=find(record.conclusion, "facts"),
+        broken_terms=find(record.broken_agreement, "text"),
+        broken_facts=find(record.broken_agreement, "facts"),
     )
 
 
-def _load_texts(connection: Connection, case_id: UUID, record: CaseProceeding) -> list[str]:
-    """Return the texts of a record's conclusion and of its broken agreement."""
-    return [
-        reads.load_timeline(connection, case_id)[each.position - 1].detail.get("text", "") if each else ""
-        for each in (record.conclusion, record.broken_agreement)
-    ]
+def _find_text(entries: Sequence[Entry], of: Conclusion, name: str) -> str:
+    """Return a text of a conclusion. One that a correction leaves out stays as it was."""
+    *before, own = entries[: of.position]
+    earlier = (each for each in reversed(before) if (each.step, each.cycle) == (Step.CONCLUDE, of.cycle))
+    return next((each.detail[name] for each in (own, *earlier) if name in each.detail), "")
 
 
 def _filter_record(case: Case, principal: Principal, disclosure: Disclosure) -> CaseProceeding:

@@ -30,6 +30,7 @@ def choose_resident(page: Page, party: str, flat: str) -> None:
 def conclude(page: Page, finding: str, text: str) -> None:
     press(page, "登记调解结果")
     choose(page, "结论", finding)
+    page.get_by_label("纠纷主要事实").fill("卫生间渗水，双方对修理费有争议。")
     page.get_by_label("协议内容或未达成的原因").fill(text)
     press(page, "提交结论")
     expect(page.get_by_role("button", name="更正结论")).to_be_visible()
@@ -78,6 +79,7 @@ def test_a_leak_is_mediated_again_until_its_agreement_is_kept(district, sit_down
     )
     sheet = printed(mediator, "打印人民调解协议书", tmp_path / "agreement.pdf")
     assert [each["name"] in sheet for each in parties] == [True, True]
+    assert ("对修理费有争议" in sheet, "墙面发霉" in sheet) == (True, False)
     press(clerk, "回访当事人")
     choose(clerk, "结果", "协议已履行")
     choose(clerk, "评价", "很满意")

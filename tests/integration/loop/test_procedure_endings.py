@@ -25,6 +25,7 @@ from tests.support.messages import rows
 desk = test_stopped_writes.desk
 REPORTER, OTHER, STRANGER = (str(get_head_id(each)) for each in ("4-302", "4-402", "2-102"))
 COMPLAINT, NOTES, TERMS = "楼上夜里拍球，这家人不讲理。", "楼下私下说想搬走。", "晚上九点以后不在屋里拍球。"
+FACTS, CONFIDED = "两家因夜间噪音发生争议。", "楼上说最近失业了，心里烦。"
 UNHAPPY = {"reason": "没有得到想要的结果。", "channel": "phone"}
 
 
@@ -70,10 +71,10 @@ def apply(desk):
     return f"/cases/{desk.post(CLERK, '/applications', form)['case_id']}"
 
 
-def refuse(desk):
+def refuse(desk, note=""):
     case = apply(desk)
     desk.post(OFFICER, f"{case}/conclusion", {"finding": "refused", "text": "户籍不在本区。"})
-    desk.post(CLERK, f"{case}/follow-up", {"holds": True})
+    desk.post(CLERK, f"{case}/follow-up", {"holds": True, "text": note})
     return case
 
 
@@ -97,7 +98,7 @@ def meet(desk, case):
 
 
 def agree(desk, case):
-    desk.post(COMMITTEE, f"{case}/conclusion", {"finding": "agreed_orally", "text": TERMS})
+    desk.post(COMMITTEE, f"{case}/conclusion", {"finding": "agreed_orally", "text": TERMS, "facts": FACTS})
     return case
 
 
@@ -147,6 +148,41 @@ def test_a_broken_agreement_is_mediated_again_with_the_whole_limit(desk):
     assert "再次调解" in told(desk, desk.get(COMMITTEE, "/me")["account"]["account_id"], case)[-1]
     assert seen_by(desk, OTHER, case).broken_terms == TERMS
     assert "rework" not in str(desk.get(CLERK, f"{agree(desk, case)}/timeline"))
+
+
+def test_the_other_party_is_told_once_that_the_agreement_is_recorded_as_broken(desk):
+    case = agree(desk, meet(desk, record_dispute(desk)))
+    desk.post(CLERK, f"{case}/follow-up", {"holds": False, "text": CONFIDED})
+    meet(desk, case)
+    assert ["未履行" in each for each in told(desk, OTHER, case)] == [False, False, True, False]
+    view = seen_by(desk, OTHER, case)
+    assert (view.broken_facts, CONFIDED in repr(view)) == (FACTS, False)
+
+
+@pytest.mark.parametrize("holds", [True, False])
+def test_the_complainant_reads_the_agreement_but_no_note_of_a_meeting_or_a_follow_up(desk, holds):
+    case = agree(desk, meet(desk, record_dispute(desk)))
+    desk.post(CLERK, f"{case}/follow-up", {"holds": holds, "text": CONFIDED})
+    own = get_timeline(desk.cell.databases["intake"], resident(REPORTER), GetTimeline(case_id=id_of(case)))
+    assert [each in repr(own) for each in (NOTES, CONFIDED)] == [False, False]
+    assert [each in repr(own) for each in (TERMS, FACTS)] == [True, True]
+    for login in (CLERK, COMMITTEE, DISPATCHER):
+        story = str(desk.get(login, f"{case}/timeline"))
+        assert [each in story for each in (NOTES, CONFIDED)] == [True, True]
+
+
+def test_an_applicant_reads_the_refusal_but_not_the_note_of_its_handover(desk):
+    case = refuse(desk, note=CONFIDED)
+    own = get_timeline(desk.cell.databases["intake"], resident(REPORTER), GetTimeline(case_id=id_of(case)))
+    assert [each.step for each in own.entries if each.detail.keys() & {"text", "reason"}] == ["conclude"]
+    assert CONFIDED in str(desk.get(CLERK, f"{case}/timeline"))
+
+
+def test_a_correction_of_the_terms_keeps_the_statement_of_the_facts(desk):
+    case = agree(desk, meet(desk, record_dispute(desk)))
+    desk.post(COMMITTEE, f"{case}/conclusion", {"finding": "agreed_orally", "text": "十点以后不拍球。"})
+    view = seen_by(desk, OTHER, case)
+    assert (view.facts, view.conclusion_text) == (FACTS, "十点以后不拍球。")
 
 
 def test_the_other_party_learns_of_meetings_and_the_agreement_but_reads_no_other_words(desk):

@@ -47,7 +47,6 @@ async function addNote() {
       v-model="values.text"
       name="text"
       :label="t.newNote"
-      :hint="t.notesHow"
       rows="2"
       v-bind="AddNoteLimits.text"
       required

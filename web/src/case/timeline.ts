@@ -30,7 +30,7 @@ type Detail = Record<string, string>
 type RawEvent = Pick<TimelineLine, 'key' | 'at' | 'step' | 'who' | 'isUnused'> & { detail: Detail }
 
 /** The details that people wrote, in the order in which they are shown. */
-const QUOTED_DETAILS = ['question', 'answer', 'text', 'reason', 'legal_basis', 'afar_reason', 'contact_note']
+const QUOTED_DETAILS = ['question', 'answer', 'facts', 'text', 'reason', 'legal_basis', 'afar_reason', 'contact_note']
 
 const formatMoment = (names: Names, at: string): string => names.moment?.(at) ?? formatDateTime(at)
 const choiceLabel = (field: string, value: string): string => valueWords.values[field]?.[value] ?? value

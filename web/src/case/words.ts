@@ -179,10 +179,12 @@ const zh = {
     days: (n: string): string => `${n}天`,
     review: (day: string): string => `${day}复查`,
   },
-  quotes: { legal_basis: '职责依据：', afar_reason: '核查地点的说明：', contact_note: '联系情况：' } as Record<
-    string,
-    string
-  >,
+  quotes: {
+    facts: '纠纷事实：',
+    legal_basis: '职责依据：',
+    afar_reason: '核查地点的说明：',
+    contact_note: '联系情况：',
+  } as Record<string, string>,
   master: (number: string): string => `主案 ${number}`,
   rescue: '已另派救援，查看救援进展',
   laterDanger: '已按险情上报，查看进展',
@@ -341,7 +343,6 @@ const zh = {
   // Among the staff
   notes: '内部备注',
   dangerOnTheSpot: '需要救援的，请直接打电话。现场情况可以写在本页末尾的“内部备注”里（要联网），交接给调度员。',
-  notesHow: '只有本案的工作人员能看到，上报人和部门看不到。',
   writeNote: '写内部备注',
   newNote: '新备注',
   addNote: '添加备注',
@@ -550,6 +551,7 @@ const en: typeof zh = {
     review: day => `review on ${day}`,
   },
   quotes: {
+    facts: 'Facts: ',
     legal_basis: 'Legal basis: ',
     afar_reason: 'Position not confirmed: ',
     contact_note: 'Note on the contact: ',
@@ -715,7 +717,6 @@ const en: typeof zh = {
   notes: 'Internal notes',
   dangerOnTheSpot:
     'Ring for rescue yourself. With a network, write what you found in a note at the end of this page, and hand it to a dispatcher.',
-  notesHow: 'Only the staff of this case see them, not its reporter and not the departments.',
   writeNote: 'Write an internal note',
   newNote: 'New note',
   addNote: 'Add note',

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, inject, ref, useId, watchEffect } from 'vue'
+import { isStaff } from '../session/session'
 import type { FieldProps } from './field'
 import { FORM } from './form'
 import { constraintError } from './validation'
@@ -18,10 +19,14 @@ const error = computed(() => form?.fieldErrors[fieldName.value])
 const isFirstError = computed(() => Object.keys(form?.fieldErrors ?? {})[0] === fieldName.value)
 /** Text typed while the form is being sent would be lost when it resets. */
 const isLocked = computed(() => !!form?.busy && !form.keepValues)
+const readersNote = computed(() => (props.readers && isStaff() ? t.readBy(t.readers[props.readers]) : ''))
+const noteIds = computed(() =>
+  [props.hint && `${generatedId}-hint`, readersNote.value && `${generatedId}-readers`].filter(Boolean).join(' '),
+)
 const control = computed(() => ({
   id: controlId.value,
   'aria-invalid': !!error.value,
-  'aria-describedby': error.value ? `${generatedId}-error` : props.hint ? `${generatedId}-hint` : undefined,
+  'aria-describedby': error.value ? `${generatedId}-error` : noteIds.value || undefined,
 }))
 
 /** Return the first error among this field's controls, leaving out those of nested fields; empty if there is none. */
@@ -64,6 +69,7 @@ watchEffect(onCleanup => {
       <small v-if="optional" class="soft">{{ t.optional }}</small>
     </component>
     <slot :control="control" :is-locked="isLocked" />
+    <p v-if="readersNote" :id="`${generatedId}-readers`" class="soft">{{ readersNote }}</p>
     <p v-if="hint" :id="`${generatedId}-hint`" class="soft">{{ hint }}</p>
     <p v-if="error" :id="`${generatedId}-error`" class="fault" :role="isFirstError ? 'alert' : undefined">
       {{ error }}

@@ -1,9 +1,15 @@
+/** Who reads a text. The server declares it in `contracts/readers.py`. */
+export type Readers =
+  'department' | 'centre' | 'order' | 'staff' | 'handlers' | 'reporter' | 'parties' | 'merged' | 'public'
+
 /** The props that all fields share. Other attributes, such as `required` and `maxlength`, go to the control. */
 export interface FieldProps {
   label: string
   /** The field's name in the request, so that the server's errors appear under it. */
   name?: string | undefined
   hint?: string | undefined
+  /** Staff see them named under the field. They come with the field's limits. */
+  readers?: Readers | undefined
   /** The error of a required field that is left empty, if it needs more than the usual words. */
   missingText?: string | undefined
   /** Marks the label as optional. */

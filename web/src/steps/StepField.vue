@@ -59,6 +59,7 @@ const fieldProps = computed(() => ({
   label: label.value,
   optional: props.optional,
   hint: hint.value,
+  readers: props.field.readers,
 }))
 
 const textModel = computed({ get: () => (model.value ?? '') as string, set: typed => (model.value = typed) })

@@ -1,5 +1,6 @@
 import type { Faults, Problem } from '../api/call'
 import type { AgendaItem, CaseView, Evidence, OrderView, Point, WorkItem } from '../api/types'
+import type { Readers } from '../forms/field'
 import { toTimestamp } from '../time/calendar'
 import forms from './forms.json'
 
@@ -41,6 +42,7 @@ export interface FieldSchema {
   /** `least` and `most` are inclusive limits of a number, or of a text's length. */
   least?: number
   most?: number
+  readers?: Readers
 }
 
 export interface FormSchema {

@@ -208,7 +208,8 @@ def get_timeline(database: Database, principal: Principal, query: GetTimeline) -
     with database.reading() as connection:
         case, disclosure = load_visible(connection, principal, query.case_id, to_departments=True)
         entries = reads.load_timeline(connection, query.case_id)
-    return TimelineView(case_id=query.case_id, entries=build_timeline_view(case, entries, disclosure))
+    shown = build_timeline_view(case, entries, disclosure, principal)
+    return TimelineView(case_id=query.case_id, entries=shown)
 
 
 def get_seal(database: Database, principal: Principal, query: GetSeal) -> SealView:

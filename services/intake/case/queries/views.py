@@ -8,29 +8,39 @@ import msgspec
 from chassis.masking import mask_numbers
 from chassis.principal import Principal
 from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
+from contracts.intake.views.proceedings import PersonPart
 from contracts.intake.views.transcripts import Transcript
 from contracts.limits import EXCERPT_CHARACTERS
+from contracts.procedures import Procedure
+from contracts.readers import AS_HANDLER, AS_REPORTER, AS_STAFF, Readers
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.access.disclosure import HELD_BACK, Access, Disclosure, hide_unreadable
+from services.intake.case.access import timeline_details
+from services.intake.case.access.authority import is_staff_for
+from services.intake.case.access.disclosure import (
+    HELD_BACK,
+    Access,
+    Disclosure,
+    find_department_disclosure,
+    hide_unreadable,
+)
 from services.intake.case.access.four_eyes import list_verifiers
 from services.intake.case.lifecycle.advancing import Entry
 from services.intake.case.lifecycle.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle.time_limits import get_current_deadline
 from services.intake.case.model.case import Case, copy_fields
+from services.intake.case.model.proceeding import get_record
 from services.intake.case.model.states import SIX_STEPS, UNRESOLVED, By, State, Step
 from services.intake.case.model.values import Document
 from services.intake.case.steps import screening, window_code
 from services.intake.case.store.reads import CaseExtras
 
 _PICTURES = frozenset({MediaKind.PHOTO, MediaKind.VIDEO})
-# Details of timeline entries that contain what people wrote.
-_FREE_TEXT = frozenset({"reason", "afar_reason", "question", "answer", "text"})
-# That a reporter is not on the register would point to the one tenant of a building, and a split case
-# may be a complaint.
-_OF_REPORTER = _FREE_TEXT | {"guest", "from_dispute", "reference", "other", "other_id", window_code.MARK}
-_OF_REPORTER |= {"absence", "absent_part", "absence_noted", "moved_with"}
-# Details that anybody may read in the published cases too.
-_PUBLIC = frozenset({"department"})
+_FACTS = {
+    Access.REDACTED: timeline_details.FACTS,
+    **dict.fromkeys(
+        (Access.ORIGINAL, Access.MASKED), timeline_details.FACTS | timeline_details.FACTS_OF_REPORTER
+    ),
+}
 
 
 def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras: CaseExtras) -> CaseView:
@@ -123,9 +133,9 @@ def list_visible_evidence_with_stages(case: Case, disclosure: Disclosure) -> tup
 
 
 def build_timeline_view(
-    case: Case, entries: Sequence[Entry], disclosure: Disclosure
+    case: Case, entries: Sequence[Entry], disclosure: Disclosure, principal: Principal | None = None
 ) -> tuple[TimelineEntry, ...]:
-    """Return a case's timeline without the details that the caller may not read.
+    """Return a case's timeline with the details that the caller may read; by default, as its reporter.
 
     A caller who reads only the redaction of a confidential report may still read a grid worker's findings
     from a check, provided that this worker also saw only the redaction.
@@ -141,32 +151,57 @@ def build_timeline_view(
         entries = [_hide_held_text(each) if each.at >= held.since else each for each in entries]
     if case.report.anonymous:
         entries = [window_code.remove_flag(each) for each in entries]
-    if disclosure.access is not Access.REDACTED or not _was_never_open(case, entries):
-        return tuple(build_entry_view(each, disclosure) for each in entries)
-    of_checks = disclosure._replace(access=Access.MASKED)
+    circles, account = (
+        (_find_circles(principal, case), principal.account) if principal else (AS_REPORTER, None)
+    )
+    shows_checks = disclosure.access is Access.REDACTED and _was_never_open(case, entries)
+    of_checks = disclosure._replace(access=Access.MASKED) if shows_checks else disclosure
+    # Every check of a dispute is a follow-up, though older entries do not say so.
+    is_dispute = case.procedure is Procedure.DISPUTE or get_record(case).mediation is not None
     return tuple(
-        build_entry_view(each, of_checks if _is_check_by_another(case, each) else disclosure)
+        build_entry_view(
+            each,
+            of_checks if _is_check_by_another(case, each) else disclosure,
+            circles | AS_HANDLER if account is not None and each.actor == account else circles,
+            is_follow_up=is_dispute or timeline_details.FOLLOW_UP in each.detail,
+        )
         for each in entries
     )
 
 
-def build_entry_view(entry: Entry, disclosure: Disclosure) -> TimelineEntry:
-    """Return a timeline entry without the details that the caller may not read."""
-    detail = entry.detail
-    match disclosure.access:
-        case Access.ORIGINAL:
-            pass
-        case Access.MASKED:
-            detail = {
-                name: mask_numbers(value) if name in _FREE_TEXT else value for name, value in detail.items()
-            }
-        case Access.REDACTED if entry.step is Step.CORRECT_RESULT and disclosure.results:
-            pass  # It is read with the result, which is not the reporter's either.
-        case Access.REDACTED:
-            detail = {name: value for name, value in detail.items() if name not in _OF_REPORTER}
-        case Access.PROGRESS:
-            detail = {name: value for name, value in detail.items() if name in _PUBLIC}
+def build_entry_view(
+    entry: Entry,
+    disclosure: Disclosure,
+    circles: frozenset[Readers] = AS_REPORTER,
+    *,
+    is_follow_up: bool = False,
+) -> TimelineEntry:
+    """Return a timeline entry with the details that a member of these circles may read."""
+    access = disclosure.access
+    # A correction is read with the result, which is not the reporter's words either.
+    if access is Access.REDACTED and entry.step is Step.CORRECT_RESULT and disclosure.results:
+        access = Access.ORIGINAL
+    texts = timeline_details.TEXTS_OF_FOLLOW_UP if is_follow_up else timeline_details.TEXTS
+    reads_words = access in {Access.ORIGINAL, Access.MASKED}
+    detail = {}
+    for name, value in entry.detail.items():
+        if name in _FACTS.get(access, timeline_details.PUBLIC):
+            detail[name] = value
+        elif reads_words and texts.get((entry.step, name), Readers.STAFF) in circles:
+            detail[name] = value if access is Access.ORIGINAL else mask_numbers(value)
     return msgspec.structs.replace(entry.shown(), detail=detail)
+
+
+def _find_circles(principal: Principal, case: Case) -> frozenset[Readers]:
+    """Return the circles of readers to which a reader of a case belongs; a party is never staff in it."""
+    if any(
+        each.person_id == principal.account and each.part is PersonPart.PARTY
+        for each in get_record(case).persons
+    ):
+        return AS_REPORTER
+    if is_staff_for(principal, case.access_scope) and principal.has(*case.restriction.rules.reads):
+        return AS_STAFF
+    return AS_REPORTER if find_department_disclosure(principal, case) is None else AS_HANDLER
 
 
 def _hide_held_text(entry: Entry) -> Entry:

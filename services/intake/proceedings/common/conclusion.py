@@ -2,6 +2,7 @@
 
 from datetime import date, datetime, timedelta
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from chassis.local_time import to_local_day
@@ -12,6 +13,7 @@ from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, Conclude
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS, Finding
+from services.intake.case.access import timeline_details
 from services.intake.case.lifecycle import guards
 from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, chain_step
 from services.intake.case.lifecycle.permissions import (
@@ -73,6 +75,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
         record = replace(record, mediation=replace(record.mediation, kept=None), broken_agreement=None)
     detail = {"finding": command.finding.value, "text": text, "department": conclusion.department}
     detail |= {"absence_noted": "true"} if command.absence_noted and case.absent else {}
+    detail |= {} if command.facts is UNSET else {"facts": _clean_facts(command.facts)}
     detail |= {"reference": reference} if reference else {}
     detail |= {"follow_up_on": record.waits_until.isoformat()} if record.waits_until else {}
     # Before the answer, the files arrive with the order's result.
@@ -81,6 +84,12 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     changes = {"proceeding": record, "documents": documents}
     news = describe_correction(case, conclusion)
     return advance(case, row, actor, changes=changes, detail=detail, event_fields=news)
+
+
+def _clean_facts(facts: str) -> str:
+    if cleaned := validation.clean_text(facts, "facts"):
+        guards.check_length(cleaned)
+    return cleaned
 
 
 def _compute_follow_up_day(case: Case, command: ConcludeCase, today: date) -> date | None:
@@ -107,17 +116,23 @@ def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: d
         text = "" if command.holds else _UNSETTLED
     if not command.holds:
         failure = FailCheck(command_id=command_id, case_id=case_id, reason=text, expected_version=version)
-        return checking.fail_check(case, failure, principal, now=now)
+        return _mark_follow_up(checking.fail_check(case, failure, principal, now=now))
     if text:
         guards.check_length(text)
     check = PassCheck(command_id=command_id, case_id=case_id, reason=text, expected_version=version)
-    checked = checking.pass_check(case, check, principal, now=now)
+    checked = _mark_follow_up(checking.pass_check(case, check, principal, now=now))
     if command.score is None or not _may_rate(case, principal):
         return checked
     rating = RecordSatisfied(
         command_id=command_id, case_id=case_id, resolved=True, score=command.score, channel=command.channel
     )
     return chain_step(checked, lambda case: return_visit.record_satisfied(case, rating, principal, now=now))
+
+
+def _mark_follow_up(check: Outcome) -> Outcome:
+    """Mark a check as a follow-up, whose text has other readers than that of a check on site."""
+    mark = {timeline_details.FOLLOW_UP: "true"}
+    return check._replace(entries=tuple(replace(each, detail=each.detail | mark) for each in check.entries))
 
 
 def list_follow_up(case: Case, principal: Principal) -> list[CaseAction]:

@@ -8,7 +8,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
-from contracts.dispatch.views import EndingView, RequestView
+from contracts.dispatch.views import EndingView, OrderEntry, RequestView
 from contracts.intake.views.cases import PageOrder
 from contracts.states import PartState
 from contracts.vocabulary import Card
@@ -17,7 +17,7 @@ from services.dispatch.work_order import queries
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.party import Ending, Party, Waiting
 from services.dispatch.work_order.reads import OrderDetails, OrderDocuments, PartResult
-from services.dispatch.work_order.visibility import build_view, may_see
+from services.dispatch.work_order.visibility import build_view, filter_history, may_see
 from services.dispatch.work_order.work_order import WorkOrder
 from tests.unit.dispatch.builders import (
     CO_HANDLER,
@@ -193,3 +193,17 @@ def test_while_the_clock_stands_no_due_time_is_shown() -> None:
     view = build_view(officer(LEAD), found(order=a_suspended_order()))
     assert (view.state, view.due_at, view.review_on) == ("suspended", None, REVIEW_ON)
     assert [part.due_at for part in view.parts] == [None]
+
+
+def test_a_new_step_or_detail_of_the_history_is_not_for_the_reporter() -> None:
+    entries = [
+        OrderEntry(at=NOW, step=step, department=LEAD, detail={"text": TEXT, "remark": REASON})
+        for step in ("complete", "new_step")
+    ]
+
+    def read(who: Principal) -> list[list[str]]:
+        return [list(each.detail) for each in filter_history(who, an_order(), entries)]
+
+    assert read(RESIDENT) == [["text"]]
+    assert read(officer(LEAD)) == [["text"]] * 2
+    assert read(somebody("dispatcher", "dispatcher")) == [["text", "remark"]] * 2

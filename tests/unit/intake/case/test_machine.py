@@ -13,6 +13,7 @@ from chassis.lifecycle import Trigger
 from chassis.refusal import IllegalTransition, Refusal
 from contracts.intake.events import CaseEvent
 from contracts.vocabulary import Card
+from services.intake.case.access.timeline_details import FACTS, FACTS_OF_REPORTER, TEXTS
 from services.intake.case.lifecycle.advancing import Entry, Outcome
 from services.intake.case.lifecycle.table import LOOP
 from services.intake.case.lifecycle.time_limits import Wait, find_due_card, has_time_limit, remind, start_wait
@@ -162,6 +163,15 @@ class Life(RuleBasedStateMachine):
             assert case.ending.score is case.ending.resolved is None
         if case.state in {State.REPORTED, State.AWAITING_REPORTER, State.SUSPENDED}:
             assert case.work.due_at is None
+
+    @invariant()
+    def every_detail_of_the_timeline_has_readers(self) -> None:
+        texts = {
+            (each.step, name)
+            for each in self.entries
+            for name in each.detail.keys() - FACTS - FACTS_OF_REPORTER
+        }
+        assert texts <= TEXTS.keys()
 
     @invariant()
     def nobody_is_named_in_what_an_anonymous_case_says(self) -> None:

@@ -5,6 +5,8 @@ import pytest
 
 from chassis.principal import Principal
 from contracts.intake.views.cases import Attempt, CaseView, Channel
+from contracts.intake.views.mediation import Mediation
+from contracts.intake.views.proceedings import CasePerson, CaseProceeding, PersonPart
 from contracts.vocabulary import Card, MediaKind, Urgency
 from services.intake.case.access import fields
 from services.intake.case.access.authority import may_see_location
@@ -153,6 +155,38 @@ def test_a_supporter_is_not_told_what_people_have_said_on_the_way() -> None:
         reported(category=None).case, a_question(), DISPATCHER, CHINA, now=NOW
     ).entries[0]
     assert build_entry_view(asked, OF_OTHER_RESIDENTS).detail == {}
+
+
+def test_a_new_detail_of_the_timeline_is_only_for_staff_who_read_the_report() -> None:
+    case, entry = a_case(state=State.IN_PROGRESS), reported().entries[0]
+    entries = [msgspec.structs.replace(entry, detail={"remark": "邻居说的"})]
+
+    def reads(who: Principal, access: Access) -> bool:
+        return "邻居说的" in repr(build_timeline_view(case, entries, WHOLE._replace(access=access), who))
+
+    assert [access for access in Access if reads(CLERK, access)] == [Access.ORIGINAL, Access.MASKED]
+    assert not any(reads(who, access) for who in (RESIDENT, OFFICER) for access in Access)
+
+
+def test_the_note_of_a_follow_up_that_was_stored_as_a_plain_check_is_not_for_the_complainant() -> None:
+    failed = checking.fail_check(
+        a_case(state=State.ANSWERED), a_failed_check(reason="还是不亮"), WORKER, now=NOW
+    )
+    dispute = failed.case.with_changes(proceeding=CaseProceeding(mediation=Mediation()))
+    stories = [build_timeline_view(each, failed.entries, WHOLE, RESIDENT) for each in (failed.case, dispute)]
+    assert ["还是不亮" in repr(each) for each in stories] == [True, False]
+
+
+def test_a_clerk_who_is_a_party_does_not_read_the_notes_as_staff() -> None:
+    failed = checking.fail_check(
+        a_case(state=State.ANSWERED), a_failed_check(reason="还是不亮"), WORKER, now=NOW
+    )
+    record = CaseProceeding(
+        persons=(CasePerson(person_id=CLERK.account, part=PersonPart.PARTY),), mediation=Mediation()
+    )
+    dispute = failed.case.with_changes(proceeding=record)
+    stories = [build_timeline_view(dispute, failed.entries, WHOLE, who) for who in (DISPATCHER, CLERK)]
+    assert ["还是不亮" in repr(each) for each in stories] == [True, False]
 
 
 def test_a_department_reads_why_it_is_sent_back_without_the_reporters_number() -> None:

@@ -2,7 +2,8 @@ import pytest
 
 from chassis.masking import find_numbers
 from contracts.intake.erasure import Wording
-from services.blackout import black_out
+from services.blackout import _WRITTEN, black_out
+from services.intake.case.access.timeline_details import TEXTS
 
 
 @pytest.mark.parametrize(
@@ -24,3 +25,7 @@ def test_a_number_is_found_and_blacked_out_however_it_is_written(written: str) -
 )
 def test_a_passage_is_blacked_out_and_nothing_else(passage: str, text: str, left: str) -> None:
     assert black_out(text, Wording(passages=(passage,))) == left
+
+
+def test_every_text_of_a_timeline_but_a_post_and_a_file_number_can_be_blacked_out() -> None:
+    assert {name for _, name in TEXTS} - _WRITTEN == {"leader_post", "reference"}

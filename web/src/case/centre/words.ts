@@ -14,7 +14,7 @@ const zh = {
   selectNone: '取消选择',
   select: (number: string): string => `选择${number}`,
   oneReason: '撤销理由',
-  severalHow: '所选上报回到待分类；此前并入它们的上报随它们一起移出。上报人能看到您写的理由。',
+  severalHow: '所选上报回到待分类；此前并入它们的上报随它们一起移出。',
   takeOutSeveral: (n: number): string => `撤销所选${n}件的并案`,
   takesAlong: (n: number): string => `此前并入这一件的${n}件上报会随它一起移出。`,
   recordedInDanger: '仅用于处置这次危险，每次查看都有记录。',
@@ -42,8 +42,7 @@ const en: typeof zh = {
   selectNone: 'Clear the selection',
   select: number => `Select ${number}`,
   oneReason: 'Reason',
-  severalHow:
-    'The selected reports go back to triage, along with any that were merged into them. Their reporters can read your reason.',
+  severalHow: 'The selected reports go back to triage, along with any that were merged into them.',
   takeOutSeveral: n => `Undo the merge of the ${n} selected`,
   takesAlong: n =>
     n === 1 ? 'The report merged into this one goes with it.' : `The ${n} reports merged into this one go with it.`,

@@ -6,7 +6,6 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { localDay } from '../../time/calendar'
 import ViolenceField from '../proceedings/ViolenceField.vue'
-import { t as shared } from '../proceedings/words'
 import { t } from './words'
 
 const props = defineProps<{ caseId: string }>()
@@ -34,9 +33,9 @@ async function save() {
       v-model="values.text"
       name="text"
       :label="t.minutes"
-      :hint="values.violence ? shared.onlyForCentre : t.minutesHow"
       rows="4"
       v-bind="RecordMediationMeetingLimits.text"
+      :readers="values.violence ? 'centre' : RecordMediationMeetingLimits.text.readers"
       required
     />
     <ViolenceField v-model="values.violence" />

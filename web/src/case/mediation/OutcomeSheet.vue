@@ -15,6 +15,8 @@ const props = defineProps<{
   mediatorName: string
   conclusion: Conclusion
   text: string
+  /** The mediator's statement. Every party keeps this sheet, so it never has the words of the report. */
+  facts: string
 }>()
 
 /** Only the community has a people's mediation committee, whose titles and legal effects a bureau cannot claim. */
@@ -67,10 +69,9 @@ const signers = computed(() => [
       </tbody>
     </table>
     <p v-if="mediatorName">{{ t.mediatedBy(mediatorName) }}</p>
-    <!-- Both parties get this sheet, and the words of a confidential report would show who made it. -->
-    <template v-if="!caseView.confidential">
-      <h2>{{ t.sheet.facts }}</h2>
-      <p>{{ caseView.text }}</p>
+    <template v-if="facts || kind !== 'ended'">
+      <h2>{{ shared.facts }}</h2>
+      <p :class="{ blank: !facts }">{{ facts }}</p>
     </template>
     <h2>{{ kind === 'ended' ? t.sheet.reason(shared.findings[conclusion.finding]) : t.sheet.terms }}</h2>
     <p>{{ text }}</p>
@@ -87,5 +88,9 @@ h2 {
   margin-top: 6mm;
   font-size: 12pt;
   break-after: avoid;
+}
+/* Room to state the facts by hand. */
+.blank {
+  height: 24mm;
 }
 </style>

@@ -45,9 +45,15 @@ const isConcluded = computed(
 )
 const sheets = computed(() =>
   [
-    { conclusion: record.value.broken_agreement, text: props.view.broken_terms },
-    { conclusion: isConcluded.value ? record.value.conclusion : null, text: props.view.conclusion_text },
-  ].flatMap(({ conclusion, text = '' }) => (conclusion && !conclusion.copied ? [{ conclusion, text }] : [])),
+    { conclusion: record.value.broken_agreement, text: props.view.broken_terms, facts: props.view.broken_facts },
+    {
+      conclusion: isConcluded.value ? record.value.conclusion : null,
+      text: props.view.conclusion_text,
+      facts: props.view.facts,
+    },
+  ].flatMap(({ conclusion, text = '', facts = '' }) =>
+    conclusion && !conclusion.copied ? [{ conclusion, text, facts }] : [],
+  ),
 )
 const showsOptions = computed(() => {
   const { conclusion } = record.value

@@ -34,7 +34,6 @@ const zh = {
   addMeeting: '记一次调解',
   metOn: '调解日期',
   minutes: '调解经过',
-  minutesHow: '上报人能看到。与一方单独谈的内容，请写在内部备注里。',
   save: '保存',
   kept: '经回访，协议已履行。',
   broken: '上次的协议没有履行。',
@@ -61,7 +60,6 @@ const zh = {
     party: '当事人',
     name: '姓名',
     address: '住址',
-    facts: '纠纷主要事实和争议事项',
     terms: '经调解，各方自愿达成如下协议',
     reason: (finding: string): string => `因${finding}，调解终止`,
     writtenEffect:
@@ -106,7 +104,6 @@ const en: typeof zh = {
   addMeeting: 'Record a meeting',
   metOn: 'Day of the meeting',
   minutes: 'What was discussed',
-  minutesHow: 'The reporter reads this. Put separate talks with one party in the internal notes.',
   save: 'Save',
   kept: 'The follow-up found that the agreement was kept.',
   broken: 'The last agreement was broken.',
@@ -135,7 +132,6 @@ const en: typeof zh = {
     party: 'Party',
     name: 'Name',
     address: 'Address',
-    facts: 'Facts and matters in dispute',
     terms: 'The parties have freely agreed as follows',
     reason: finding => `${finding}: the mediation has ended`,
     writtenEffect:

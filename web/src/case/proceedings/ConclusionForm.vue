@@ -31,6 +31,7 @@ const form = useForm({
   initial: {
     finding: conclusion?.finding ?? null,
     text: props.view.conclusion_text ?? '',
+    facts: props.view.facts || (props.view.broken_facts ?? ''),
     reference: conclusion?.reference ?? '',
     followUpOn: waits_until ?? localDay(FOLLOW_UP_DAYS),
     consented: null as boolean | null,
@@ -47,11 +48,14 @@ const options = computed(() =>
     .map(value => ({ value, label: t.findings[value] })),
 )
 const isAgreement = computed(() => !props.lacksParties && !!values.finding?.startsWith('agreed_'))
+/** A written agreement states the facts (人民调解法 29). */
+const needsFacts = computed(() => values.finding === 'agreed_in_writing')
 
 async function conclude() {
   await form.post(url('/cases/{case_id}/conclusion', props.view), {
     finding: values.finding!,
     text: values.text,
+    ...(props.part === 'mediation' && { facts: values.facts }),
     reference: values.reference,
     evidence: await Promise.all(files.evidence.map(file => upload(file, file.bytes))),
     follow_up_on: isAgreement.value ? values.followUpOn : null,
@@ -68,6 +72,17 @@ async function conclude() {
     <p v-if="lacksParties" class="soft">{{ t.partiesFirst }}</p>
     <ChoiceField v-model="values.finding" name="finding" :label="t.finding" :options="options" required />
     <AbsenceField v-model="values.absenceNoted" :finding="values.finding" />
+    <TextField
+      v-if="part === 'mediation'"
+      v-model="values.facts"
+      name="facts"
+      :label="t.facts"
+      :hint="t.factsHint"
+      rows="3"
+      v-bind="ConcludeCaseLimits.facts"
+      :required="needsFacts"
+      :optional="!needsFacts"
+    />
     <TextField
       v-model="values.text"
       name="text"

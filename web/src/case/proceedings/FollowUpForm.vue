@@ -68,9 +68,9 @@ async function followUp() {
       v-model="values.text"
       name="text"
       :label="t.heard"
-      :hint="values.violence ? t.onlyForCentre : ''"
       rows="2"
       v-bind="FollowUpCaseLimits.text"
+      :readers="values.violence ? 'centre' : FollowUpCaseLimits.text.readers"
       :required="values.holds === false"
       :optional="values.holds !== false"
     />

@@ -5,7 +5,7 @@ const zh = {
     application: {
       conclude: '作出审批决定',
       text: '决定内容和理由',
-      textHint: '申请人会看到。批准的，写明标准和起始时间；不予批准的，写明理由和依据。',
+      textHint: '批准的，写明标准和起始时间；不予批准的，写明理由和依据。',
       followUp: '登记送达',
       holds: '已告知申请人',
       fails: '决定有差错，退回重办',
@@ -52,7 +52,6 @@ const zh = {
   violence: '有没有人动手或威胁要伤人',
   violenceOptions: ['没有', '有'],
   violenceHow: '提交后另立保密案件转公安机关，当事人看不到那件案件。正在发生的，请先打110。',
-  onlyForCentre: '这段话只记入保密案件，当事人看不到。',
   consent: '各方是否自愿接受调解',
   allConsent: '各方均自愿',
   finding: '结论',
@@ -61,6 +60,8 @@ const zh = {
   correct: '更正结论',
   finish: '继续提交结论',
   copy: '按部门答复补登结论',
+  facts: '纠纷主要事实和争议事项',
+  factsHint: '由调解员客观概括，会印在文书上。不要照抄一方的话。',
   reference: '文号',
   referenceHint: '在部门自己的系统里办理的，填那里的文号或办件编号。',
   followUpOn: '回访日期',
@@ -90,8 +91,7 @@ const en: typeof zh = {
     application: {
       conclude: 'Decide',
       text: 'Decision and reasons',
-      textHint:
-        'The applicant reads this. Say what is granted and from when, or why it is refused and under which rule.',
+      textHint: 'Say what is granted and from when, or why it is refused and under which rule.',
       followUp: 'Record the handover',
       holds: 'The applicant has been told',
       fails: 'The decision has a mistake: send it back',
@@ -139,7 +139,6 @@ const en: typeof zh = {
   violenceOptions: ['No', 'Yes'],
   violenceHow:
     'The police get a confidential case, which the parties cannot see. If it is happening now, ring 110 first.',
-  onlyForCentre: 'This goes only into the confidential case. The parties cannot read it.',
   consent: 'Did every party accept mediation?',
   allConsent: 'Yes, all of them freely',
   finding: 'Conclusion',
@@ -148,6 +147,8 @@ const en: typeof zh = {
   correct: 'Correct the conclusion',
   finish: 'Finish submitting the conclusion',
   copy: 'Copy the conclusion from the answer',
+  facts: 'Facts and matters in dispute',
+  factsHint: 'Your own neutral summary, which is printed on the paper. Do not copy one party’s words.',
   reference: 'Reference',
   referenceHint: 'The number of the decision in the department’s own system.',
   followUpOn: 'Follow up on',

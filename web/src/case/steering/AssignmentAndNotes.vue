@@ -62,7 +62,6 @@ async function addNote() {
 <template>
   <section v-if="notesQuery.data.value && colleagues" class="own unprinted" :aria-label="t.inside">
     <h2>{{ t.inside }}</h2>
-    <p class="soft">{{ t.insideHow }}</p>
     <div v-if="canAssign" class="pair">
       <SelectField
         id="assignee"

@@ -44,7 +44,6 @@ const zh = {
   continues: '随事件继续处置',
 
   inside: '本单位内部',
-  insideHow: '指派和备注只有本单位的同事看得到。',
   assignee: '指派给',
   nobody: '未指派',
   noColleague: '本单位只有您一个账号。可以先填班组，或请区里的系统管理员为同事开通账号。',
@@ -112,7 +111,6 @@ const en: typeof zh = {
   continues: 'Continues under the incident',
 
   inside: 'Inside your department',
-  insideHow: 'Only your colleagues see the assignment and these notes.',
   assignee: 'Assigned to',
   nobody: 'Nobody yet',
   noColleague: 'Yours is the only account here. Name a crew, or ask the district’s operator to invite your colleagues.',

@@ -43,7 +43,13 @@ async function submit() {
   <AppForm v-if="values.isOpen" id="objection-form" ref="formComponent" tabindex="-1" :form="form" :action="submit">
     <FormField id="objection" v-slot="{ control }" :label="isRepair ? t.whatIsWrong : t.objection">
       <Phrases v-model="values.text" :phrases="isRepair ? t.phrases : t.resultPhrases" />
-      <textarea :id="control.id" v-model="values.text" class="input" rows="2" v-bind="AnswerQuestionLimits.text" />
+      <textarea
+        :id="control.id"
+        v-model="values.text"
+        class="input"
+        rows="2"
+        :maxlength="AnswerQuestionLimits.text.maxlength"
+      />
     </FormField>
     <Recorder v-model="files.sounds" />
     <Photos v-model="files.evidence" compact />

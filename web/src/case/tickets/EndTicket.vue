@@ -64,6 +64,7 @@ async function endTicket() {
           :label="ending.asks"
           :hint="`${ending.goes} ${t.endingHow}`"
           rows="3"
+          :readers="AddTextLimits.text.readers"
           :maxlength="AddTextLimits.text.maxlength - ending.begins.length"
           required
         />

@@ -5,7 +5,7 @@ const zh = {
   seconds: (n: number): string => `${n}秒`,
   cannotPlay: '录音没有加载出来，点此重试',
   line: '录音里说了什么',
-  lineHow: '请先听录音，里面可能有险情。写下的话会检查有无生命危险，承办部门也能看到。',
+  lineHow: '请先听录音，里面可能有险情。写下的话会检查有无生命危险。',
   lineHowConfidential: '请先听录音，里面可能有险情。这是保密件：部门听不到录音，也看不到这段话，只能看到转办稿。',
   lineByMachine: '录音里说了什么（机器转写，可能有误）',
   byMachine: '机器转写，可能有误：',
@@ -21,7 +21,7 @@ const en: typeof zh = {
   seconds: n => `${n} s`,
   cannotPlay: 'The recording did not load. Try again',
   line: 'What the recording says',
-  lineHow: 'Listen first: it may tell of a danger. Your words are checked for one, and the department reads them.',
+  lineHow: 'Listen first: it may tell of a danger. Your words are checked for one.',
   lineHowConfidential:
     'Listen first: it may tell of a danger. This is confidential: the department gets neither the recording nor these words, only the version that you write for it.',
   lineByMachine: 'What the recording says (by machine, may be wrong)',

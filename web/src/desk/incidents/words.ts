@@ -52,7 +52,7 @@ const zh = {
   log: '进展与交接班',
   course: '处置经过',
   note: '交接记录',
-  noteHint: '给同事和下一班看，居民和部门看不到。请不要写居民的姓名和电话。',
+  noteHint: '请不要写居民的姓名和电话。',
   saveNote: '记下',
   kinds: {
     proposed: '系统提示',
@@ -118,8 +118,7 @@ const en: typeof zh = {
   log: 'Updates and handover',
   course: 'What happened',
   note: 'Handover note',
-  noteHint:
-    'For colleagues and the next shift, not for residents or departments. Leave out residents’ names and numbers.',
+  noteHint: 'Leave out residents’ names and numbers.',
   saveNote: 'Add the note',
   kinds: {
     proposed: 'Proposed',

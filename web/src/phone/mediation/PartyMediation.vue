@@ -23,11 +23,13 @@ const record = computed(() => view.value?.proceeding)
         <section v-if="record.conclusion" class="card">
           <h2>{{ shared.findings[record.conclusion.finding] }}</h2>
           <p class="soft">{{ formatFullDate(record.conclusion.on) }}</p>
+          <p v-if="view.facts" class="text">{{ view.facts }}</p>
           <p class="text">{{ view.conclusion_text }}</p>
         </section>
         <section v-else-if="record.broken_agreement" class="card">
           <h2>{{ shared.mediatedAgain }}</h2>
           <p class="soft">{{ formatFullDate(record.broken_agreement.on) }}</p>
+          <p v-if="view.broken_facts" class="text">{{ view.broken_facts }}</p>
           <p class="text">{{ view.broken_terms }}</p>
         </section>
         <p v-else>{{ t.noAgreement }}</p>

@@ -44,7 +44,7 @@ const zh = {
   openOrder: '去签收或办结工单',
   callOff: '撤销事件',
   reason: '撤销理由',
-  reasonHint: '工单收回，已并入的上报退回待分类，并通知居民。理由不对居民公开。',
+  reasonHint: '工单收回，已并入的上报退回待分类，并通知居民。',
 }
 
 const en: typeof zh = {
@@ -88,7 +88,7 @@ const en: typeof zh = {
   openOrder: 'Sign for or complete the order',
   callOff: 'Call off the incident',
   reason: 'Reason',
-  reasonHint: 'The order is recalled, its reports go back to triage, and residents are told, without the reason.',
+  reasonHint: 'The order is recalled, its reports go back to triage, and residents are told.',
 }
 
 /** The texts for proposing, opening and changing an incident. */
