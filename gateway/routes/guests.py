@@ -1,5 +1,6 @@
 """Reporting without an account."""
 
+from functools import partial
 from typing import Any
 
 from flask import Response
@@ -8,6 +9,7 @@ from msgspec.structs import replace
 from chassis.principal import GUEST, Principal, require_account_id
 from contracts.intake.queries import ListCases
 from contracts.registry.queries.privacy import DeleteGuest
+from contracts.registry.queries.sessions import GetSessionStatus
 from contracts.vocabulary import Role
 from gateway.answers import Account, GuestSessionOpened, SessionOpened
 from gateway.app_services import app_services, context, principal, send_query
@@ -64,12 +66,13 @@ def open_guest_session(body: dict[str, Any]) -> Response:
 )
 @limits.guarded
 def open_lookup_session(body: dict[str, Any]) -> Response:
-    """Sign a guest in again by the lookup code under which they have reported."""
+    """Sign a guest in again by the lookup code under which they have reported, unless they are deleted."""
     take_turn()
     account = _build_guest_account(body["lookup_code"])
     guest = Principal(subject=account.account_id, roles=frozenset(account.roles), scope={GUEST: _BY})
     asking = replace(context(), principal=guest)
-    if not app_services().rpc.query(ListCases(mine=True, limit=1), context=asking).items:
+    ask = partial(app_services().rpc.query, context=asking)
+    if not ask(ListCases(mine=True, limit=1)).items or ask(GetSessionStatus(last_sign_out=0)).end:
         raise WrongLookupCode
     return _open(account, body["device"], SessionOpened)
 

@@ -38,7 +38,9 @@ def get_session_status(database: Database, principal: Principal, query: GetSessi
         since = find_unconfirmed(connection, [principal.account]).get(principal.account)
         is_signed_out = repository.get_last_sign_out(connection, principal.account) > query.last_sign_out
         found = find_by_id(connection, principal.account)
-    if found is not None and found.account.closed_at is not None:
+        # A guest has no account to close.
+        is_closed = found.account.closed_at if found else reads.was_deleted(connection, principal.account)
+    if is_closed:
         return SessionStatus(revision=revision, end=SessionEnd.CLOSED)
     if is_signed_out or (found is not None and not found.account.roles):
         return SessionStatus(revision=revision, end=SessionEnd.SIGNED_OUT)
