@@ -13,6 +13,9 @@ SHARED_PHONE = {"phone": "shared"}
 # In the scope of a session that was opened with a window code, which the clerk knew too. Its value lists the
 # cases that this session has reported, separated by spaces.
 WINDOW = "window"
+# In the scope of a resident whose number is on record for others too, whatever proof they gave. Its value
+# lists the cases that this device has reported or got a code for, in the same format.
+DEVICE_CASES = "device_cases"
 # In the scope of a resident whose number staff have entered, until somebody outside the community confirms
 # it. Its value is the time of that change.
 UNCONFIRMED = "unconfirmed_since"
@@ -79,10 +82,27 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def window_reports(self) -> tuple[UUID, ...] | None:
         """The ids of the cases reported in this session, if the caller signed in with a window code.
 
-        These are the only confidential cases that such a caller may see. The value is None for any other
-        sign-in.
+        These are the only cases that such a caller may change. The value is None for any other sign-in.
         """
-        return tuple(map(UUID, self.scope[WINDOW].split())) if WINDOW in self.scope else None
+        return self.private_cases if WINDOW in self.scope else None
+
+    @property
+    def shares_number(self) -> bool:
+        """Whether others have the caller's phone number too, so that one of them may have signed in."""
+        return DEVICE_CASES in self.scope
+
+    @property
+    def private_cases(self) -> tuple[UUID, ...] | None:
+        """The ids of the only private matters that this session may open, or None if it may open all.
+
+        A session is limited if a clerk or a relative could have begun it: by a window code or a shared phone.
+        """
+        ids = self.scope.get(WINDOW, self.scope.get(DEVICE_CASES))
+        return None if ids is None else tuple(map(UUID, ids.split()))
+
+    def may_open(self, case_id: UUID) -> bool:
+        """Return whether this session may open one of the caller's cases, even if the case is private."""
+        return (ids := self.private_cases) is None or case_id in ids
 
     @property
     def unconfirmed_since(self) -> datetime | None:

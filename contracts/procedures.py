@@ -181,6 +181,15 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
         """Whether the case is confidential, or not known to be an ordinary repair."""
         return self.confidential or not self.rules.public
 
+    @property
+    def is_kept_from_family(self) -> bool:
+        """Whether those who share the reporter's phone must not find the case.
+
+        That is every private case but a plain application, which relatives may also make for each other.
+        """
+        is_plain = self.procedure is Procedure.APPLICATION and self.rules.audience is CaseAudience.WINDOW
+        return self.confidential or (self.is_private and not is_plain)
+
     def keeps_result_at_centre(self, urgency: str | None) -> bool:
         """Return whether only the guidance centre may read the result, as for urgent confidential work.
 

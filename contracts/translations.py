@@ -809,6 +809,9 @@ SENTENCES = {
     "this case is not confidential": "这个案件没有设为保密",
     "this cell has an administrator already": "已经有运维人员了，请联系其开通账号",
     "this channel is not set up": "这个渠道还没有设置",
+    "this code opens nothing; check it, or ask the window or the guidance centre for a new one": (
+        "这个码不对或已失效。请核对，或带身份证件到社区服务中心、区指导中心领新码"
+    ),
     "this community has ended": "这个社区已撤销，请到调整后的社区办理",
     "this consultation asks other households; you can follow its result": (
         "这次议事问的是其他楼院的住户，您可以查看结果"

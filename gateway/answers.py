@@ -22,7 +22,8 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     that the session can only report cases and follow them. The same limit applies to a `guest`, who is not on
     the register and has signed in by `phone` or by `lookup_code`. `phone_unconfirmed_since` is when staff
     entered a phone number that is still unconfirmed; the session cannot open confidential reports made before
-    that time.
+    that time. `shares_number` means that others have the resident's phone number too; the session then opens
+    only the private matters that it has reported or got a code for.
     """
 
     account_id: str
@@ -32,6 +33,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     grid: str | None
     department: str | None
     shared_phone: bool = False
+    shares_number: bool | msgspec.UnsetType = msgspec.UNSET
     further_grids: tuple[str, ...] = ()
     by_window_code: bool | msgspec.UnsetType = msgspec.UNSET
     guest: str | msgspec.UnsetType = msgspec.UNSET
@@ -66,6 +68,12 @@ class GuestSessionOpened(SessionOpened, frozen=True, kw_only=True):
     """A new guest's session. `lookup_code` opens it again on any device, and appears only here."""
 
     lookup_code: str
+
+
+class CaseCode(msgspec.Struct, frozen=True, kw_only=True):
+    """The code that opens one private matter on another device of its reporter."""
+
+    code: str
 
 
 class Me(msgspec.Struct, frozen=True, kw_only=True):

@@ -31,6 +31,7 @@ from gateway.app_services import AppServices, Rpc, install
 from gateway.auth import limits
 from gateway.auth.allowances import Allowances
 from gateway.auth.desk_rules import DeskRules
+from gateway.auth.lookup_codes import CaseCodes
 from gateway.auth.register import ResidentRegister
 from gateway.auth.reorganised import Reorganisations
 from gateway.auth.repository import SqlFilters, SqlSessions
@@ -182,6 +183,7 @@ def install_services(
             transfers=Transfers(transfers or SqlTransfers(database), storage, kept),
             storage=storage,
             links=Links(key),
+            case_codes=CaseCodes(key),
             provider=None
             if provider is None
             else IdentityProvider(provider, slots=max(1, settings.threads // 4)),

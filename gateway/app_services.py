@@ -16,6 +16,7 @@ from contracts.rpc import Command, Query
 from contracts.vocabulary import Name
 from gateway.auth.allowances import Allowances, get_network
 from gateway.auth.desk_rules import DeskRules
+from gateway.auth.lookup_codes import CaseCodes
 from gateway.auth.sessions import Caller, Sessions
 from gateway.auth.sign_ins import SignIns
 from gateway.caches.cached import Cached
@@ -81,6 +82,7 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     transfers: Transfers
     storage: Storage
     links: Links
+    case_codes: CaseCodes
     # None if the district has no identity provider.
     provider: IdentityProvider | None
     tickets: Tickets

@@ -44,7 +44,8 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     those that the hotline has taken. Each case's restriction narrows all this by the caller's `roles`.
 
     Somebody else may be using a resident's session. It then opens only the secret cases in `secrets`, or
-    those reported after `secrets_after`.
+    those reported after `secrets_after`. A case is secret if a clerk may not read it or, if she
+    `shares_number`, her family.
     """
 
     district: bool = False
@@ -57,11 +58,17 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     roles: frozenset[str] = frozenset()
     secrets: tuple[UUID, ...] | None = None
     secrets_after: datetime | None = None
+    shares_number: bool = False
 
     @property
     def confidential(self) -> bool:
         """Whether the caller may read confidential reports."""
         return not self.roles.isdisjoint(CENTRE)
+
+    @property
+    def is_limited(self) -> bool:
+        """Whether the session keeps any secret cases from their reporter."""
+        return self.secrets is not None or self.secrets_after is not None
 
     def covers(self, community: str | None) -> bool:
         """Return whether the caller works for a whole community; None stands for the district."""
@@ -86,6 +93,8 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
         is_new = self.secrets_after is None or bool(at.reported_at and at.reported_at > self.secrets_after)
         if is_listed and is_new:
             return False
+        if self.shares_number:
+            return at.restriction.is_kept_from_family
         return at.restriction.confidential or Role.CLERK not in at.restriction.rules.reads
 
     def sees(self, at: AccessScope) -> bool:
@@ -143,8 +152,9 @@ def get_visibility(principal: Principal) -> Visibility:
         department=principal.department if principal.has(Role.DEPARTMENT) else None,
         calls=True,
         roles=principal.roles,
-        secrets=principal.window_reports,
+        secrets=principal.private_cases,
         secrets_after=principal.unconfirmed_since,
+        shares_number=principal.shares_number,
     )
     return everything.narrow_to(principal.roles)
 

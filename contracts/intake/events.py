@@ -169,7 +169,7 @@ class CaseReporterAnswered(WordsEvent, frozen=True, kw_only=True):
 class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
     """询问上报人: a department has asked the reporter a question; the state does not change.
 
-    If `relayed`, staff took the report for somebody, who may have no way to read the question.
+    If `relayed`, the reporter may have no way to read the question, and staff have to pass it on.
     """
 
     type: ClassVar[str] = "intake.case.department_asked.v1"

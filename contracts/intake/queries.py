@@ -25,14 +25,7 @@ from contracts.intake.views.cases import (
 )
 from contracts.intake.views.danger import DangerRules, DangerRulesView, DangerTrial, DutyList, OpenDangers
 from contracts.intake.views.exports import ExportChunk, ExportView, ReportedSince, ReportedUntil
-from contracts.intake.views.figures import (
-    Figures,
-    LogHead,
-    LogLeaves,
-    Overview,
-    Ranking,
-    Workload,
-)
+from contracts.intake.views.figures import Figures, LogHead, LogLeaves, Overview, Ranking, Workload
 from contracts.intake.views.nearby import MatterFollowing, PublicCategories, PublicMatters
 from contracts.intake.views.notes import EarlierCases, Notes, ReadyReplies
 from contracts.intake.views.review import CaseTotals, FigureRows, PeriodReview, ProcedureCounts, StepActors
@@ -133,6 +126,12 @@ class ListOwnReports(IntakeQuery[OwnReports]):
 
     method: ClassVar[str] = "own_reports"
     cursor: Cursor | None = None
+
+
+class ListWithheldCases(IntakeQuery[tuple[UUID, ...]]):
+    """The ids of the caller's cases that this session does not open. They never leave the gateway."""
+
+    method: ClassVar[str] = "withheld_cases"
 
 
 class ListTriage(IntakeQuery[TriagePage]):
@@ -303,7 +302,7 @@ class GetReporterInDanger(IntakeQuery[ReporterToCall]):
 
 
 class GetCallerWithQuestion(IntakeQuery[ReporterToCall]):
-    """The caller for whom staff took a report, while a question to them is open."""
+    """A reporter who may have no way to read a question, while it is open."""
 
     method: ClassVar[str] = "caller_with_question"
     case_id: UUID

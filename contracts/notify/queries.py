@@ -27,6 +27,7 @@ class ListMessages(NotifyQuery[MessagePage]):
     everything: Annotated[bool, described("Every message, also of kinds that later versions add.")] = False
     threads: Annotated[bool, described("Only the latest message of each matter, with its `thread`.")] = False
     case_id: Annotated[UUID, described("Only the messages about this case or other matter.")] | None = None
+    withheld: Annotated[tuple[UUID, ...], described("The cases whose messages are left out.")] = ()
 
 
 class PreviewTexts(NotifyQuery[TextPreviews]):

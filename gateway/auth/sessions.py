@@ -11,11 +11,12 @@ from collections.abc import Callable, Sequence
 from datetime import UTC, date, datetime, timedelta
 from hashlib import sha256
 from typing import Protocol
+from uuid import UUID
 
 import msgspec
 
 from chassis.local_time import to_local_day
-from chassis.principal import FURTHER_GRIDS, GUEST, SHARED_PHONE, UNCONFIRMED, WINDOW, Principal
+from chassis.principal import DEVICE_CASES, FURTHER_GRIDS, GUEST, SHARED_PHONE, UNCONFIRMED, WINDOW, Principal
 from contracts.appointments import Appointment, compute_standing
 from contracts.registry.views.sessions import SessionEnd
 from contracts.retention import get_period
@@ -35,8 +36,8 @@ GUEST_LIFETIME = get_period("registry", "noted_caller") / 2
 ENDED_KEPT = get_period("gateway", "sessions")
 _CACHE_SIZE = 20_000
 _MAX_TOKEN_LENGTH = 100
-# Their ids travel with every request of a window code's session.
-_WINDOW_REPORTS = 20
+# Their ids travel with every request of the session.
+_MAX_PRIVATE_CASES = 100
 # The key of a program is accepted by Open311 alone.
 STAFF, DEPARTMENT, PROGRAM = "staff", "department", "program"
 
@@ -57,7 +58,8 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
     appointments: tuple[Appointment, ...] = ()
     # `Reorganisations.count` when its place was last read.
     reorganisations: int = 0
-    # Of a resident: the revision of accounts at its last check, and the last sign-out before it began.
+    # Of a resident: the revision of accounts at its last check, and the last sign-out before it began. The
+    # revision is negative while it is unknown whether the session began by a shared phone.
     revision: int = 0
     last_sign_out: int = 0
     # Of a desk: when it locks unless somebody works at it, in real time (ADR 0068).
@@ -111,6 +113,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
             grid=self.scope.get("grid"),
             department=self.scope.get("department"),
             shared_phone=SHARED_PHONE.items() <= self.scope.items(),
+            shares_number=DEVICE_CASES in self.scope or msgspec.UNSET,
             further_grids=tuple(self.scope.get(FURTHER_GRIDS, "").split()),
             by_window_code=WINDOW in self.scope or msgspec.UNSET,
             guest=self.scope.get(GUEST, msgspec.UNSET),
@@ -240,6 +243,7 @@ class Sessions:
             scope=_build_place_scope(account)
             | (SHARED_PHONE if account.shared_phone else {})
             | ({WINDOW: ""} if account.by_window_code else {})
+            | ({DEVICE_CASES: ""} if account.shares_number else {})
             | _build_unconfirmed_scope(account.phone_unconfirmed_since)
             | ({GUEST: account.guest} if account.guest else {}),
             display_name=account.display_name,
@@ -281,13 +285,11 @@ class Sessions:
         self._cache.pop(session.token_hash, None)
         return postponed
 
-    def record_report(self, session: Session, case_id: str) -> None:
-        """Record that a window code's session has reported a case.
-
-        The session may then read that case, even if the case is confidential.
-        """
-        reported = [*dict.fromkeys([*session.scope[WINDOW].split(), case_id])][-_WINDOW_REPORTS:]
-        scope = session.scope | {WINDOW: " ".join(reported)}
+    def add_private_cases(self, session: Session, case_ids: Sequence[UUID | str]) -> None:
+        """Add to `Principal.private_cases` of a limited session. Beyond a maximum, the earliest drop out."""
+        key, added = WINDOW if WINDOW in session.scope else DEVICE_CASES, [*map(str, case_ids)]
+        earlier = [each for each in session.scope[key].split() if each not in added]
+        scope = session.scope | {key: " ".join([*earlier, *added][-_MAX_PRIVATE_CASES:])}
         self._repository.record_place(msgspec.structs.replace(session, scope=scope))
 
     def ended(self, token: str) -> EndedSession | None:
@@ -326,7 +328,7 @@ class Sessions:
         return self._repository.delete_ended(after=ENDED_KEPT)
 
     def _is_stale(self, cached: _CachedCaller) -> bool:
-        if WINDOW in cached.caller.session.scope or cached.caller.session.is_locked:
+        if cached.caller.principal.private_cases is not None or cached.caller.session.is_locked:
             # Another process may just have recorded a report, or postponed the lock.
             return True
         return cached.until < self._monotonic() or cached.revision < self._get_revision(cached.caller.session)
@@ -360,6 +362,8 @@ class Sessions:
         account = status.account or session.account()
         scope = _move_scope(session, account)
         scope.pop(UNCONFIRMED, None)
+        if session.revision < 0 and account.shares_number and WINDOW not in scope:
+            scope[DEVICE_CASES] = ""
         checked = msgspec.structs.replace(
             session,
             scope=scope | _build_unconfirmed_scope(account.phone_unconfirmed_since),
@@ -426,9 +430,8 @@ def _build_unconfirmed_scope(since: datetime | msgspec.UnsetType | None) -> dict
 
 def _move_scope(session: Session, to: _HasPlace) -> dict[str, str]:
     """Return a session's scope with its place replaced by `to`."""
-    return _build_place_scope(to) | {
-        key: session.scope[key] for key in (*SHARED_PHONE, WINDOW, UNCONFIRMED) if key in session.scope
-    }
+    kept = (*SHARED_PHONE, WINDOW, DEVICE_CASES, UNCONFIRMED)
+    return _build_place_scope(to) | {key: session.scope[key] for key in kept if key in session.scope}
 
 
 def _has_token_format(token: str) -> bool:

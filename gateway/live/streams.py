@@ -208,6 +208,8 @@ class Streams:
             return
         if stream.is_resident and not isinstance(change, Change):
             self._phones.add(stream, encode_change(change))
+        elif isinstance(change, Change) and _may_be_withheld(change, stream.principal):
+            self._send(stream, _READ_AGAIN)
         elif stream.is_resident or stream.is_responder or isinstance(change, NewMessage):
             self._send(stream, encode_change(change))
         else:
@@ -287,3 +289,8 @@ class Streams:
             self._open.remove(stream)
             self._selector.unregister(stream.connection)
             stream.connection.close()
+
+
+def _may_be_withheld(change: Change, principal: Principal) -> bool:
+    """Return whether a case is private, and was not open to the session when its stream began."""
+    return change.restriction.is_kept_from_family and not principal.may_open(change.case_id)

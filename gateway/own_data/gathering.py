@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from datetime import datetime
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -12,7 +13,7 @@ from chassis.secrecy import asks_for_secrecy
 from contracts.governance.queries import ListOwnStatements, ListOwnVotes
 from contracts.governance.views.privacy import OwnHome, OwnStatement, OwnVote
 from contracts.intake.hotline_queries import ListOwnQuestions
-from contracts.intake.queries import ListOwnReports
+from contracts.intake.queries import ListOwnReports, ListWithheldCases
 from contracts.intake.views.cases import JoinedReport, OwnReport
 from contracts.intake.views.hotline import AnsweredQuestion
 from contracts.notify.queries import ListMessages
@@ -85,10 +86,20 @@ def count_open_cases(person_id: UUID, *, confidential: bool = False) -> int:
 
     Raises: RemoteRefusal.
     """
+    counted = (each for each in fetch_reports(person_id) if confidential or not each.confidential)
+    return sum(each.state not in SETTLED_CASE_STATES for each in counted)
+
+
+def fetch_reports(person_id: UUID) -> list[OwnReport]:
+    """Return all reports of a person, newest first. Raises: RemoteRefusal."""
     ask_for = _query_on_behalf_of(person_id)
     pages = _fetch_all_pages(lambda cursor: ask_for(ListOwnReports(cursor=cursor)))
-    counted = (each for page in pages for each in page.items if confidential or not each.confidential)
-    return sum(each.state not in SETTLED_CASE_STATES for each in counted)
+    return [each for page in pages for each in page.items]
+
+
+def fetch_withheld_cases() -> tuple[UUID, ...]:
+    """Return the ids of the caller's cases that a shared phone keeps from this session."""
+    return send_query(ListWithheldCases()) if principal().shares_number else ()
 
 
 def _query_on_behalf_of[T](person_id: UUID) -> Ask:
@@ -104,9 +115,8 @@ def _query_on_behalf_of[T](person_id: UUID) -> Ask:
 
 def _collect_own_data(record: PersonRecord, run_query: Ask) -> OwnData:
     pages = list(_fetch_all_pages(lambda cursor: run_query(ListOwnReports(cursor=cursor))))
-    messages = _fetch_all_pages(
-        lambda cursor: run_query(ListMessages(cursor=cursor, limit=_MAX_PAGE_SIZE, everything=True))
-    )
+    inbox = partial(ListMessages, limit=_MAX_PAGE_SIZE, everything=True, withheld=fetch_withheld_cases())
+    messages = _fetch_all_pages(lambda cursor: run_query(inbox(cursor=cursor)))
     homes = tuple(
         OwnHome(household=each.household, since=each.since, until=each.until) for each in record.homes
     )

@@ -11,6 +11,7 @@ from contracts.notify.queries import GetNotifications, ListMessages, PreviewText
 from gateway.app_services import principal, send_command
 from gateway.auth.access import OPERATOR, SIGNED_IN
 from gateway.http.headers import derived_id
+from gateway.own_data.gathering import fetch_withheld_cases
 from gateway.routes.message_titles import add_titles
 from gateway.routing.routes import Routes
 from gateway.schemas.fields import Nothing, QueryFlag, Strict
@@ -18,7 +19,14 @@ from gateway.schemas.fields import Nothing, QueryFlag, Strict
 routes = Routes("messages", "Your messages.")
 
 routes.query(
-    "/messages", ListMessages, SIGNED_IN, public_api=True, finish=add_titles, problems=("malformed_cursor",)
+    "/messages",
+    ListMessages,
+    SIGNED_IN,
+    public_api=True,
+    without=("withheld",),
+    work_out=lambda _query: {"withheld": fetch_withheld_cases()},
+    finish=add_titles,
+    problems=("malformed_cursor",),
 )
 routes.query("/me/notifications", GetNotifications, SIGNED_IN, public_api=True)
 routes.query("/operations/texts", PreviewTexts, OPERATOR)

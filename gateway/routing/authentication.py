@@ -4,13 +4,14 @@ from urllib.parse import urlsplit
 
 from flask import Request, Response, after_this_request, g
 
+from chassis.principal import Principal
 from chassis.refusal import Forbidden, Unavailable
 from gateway.app_services import app_services
 from gateway.auth.access import Access
-from gateway.auth.sessions import PROGRAM, Session
+from gateway.auth.sessions import PROGRAM, Caller, Session
 from gateway.http.headers import ACCOUNT
 from gateway.http.refusals import Unauthenticated
-from gateway.routing import desks, guests, unconfirmed, window
+from gateway.routing import desks, guests, private_cases, unconfirmed, window
 
 COOKIE = "qiaotou_session"
 _SCHEME = "bearer "
@@ -45,17 +46,29 @@ def authorize(access: Access, http_request: Request) -> None:
         and http_request.blueprint != _UPLOADS
     ):
         raise Unavailable
-    if found.principal.window_reports is not None:
+    _restrict_by_sign_in(found.principal, http_request)
+
+
+def _restrict_by_sign_in(principal: Principal, http_request: Request) -> None:
+    """Apply the limits of a sign-in that does not show for certain who the resident is."""
+    if principal.window_reports is not None:
         window.restrict_window_session(http_request)
-    elif found.principal.unconfirmed_since is not None:
+    elif principal.unconfirmed_since is not None:
         unconfirmed.restrict_unconfirmed_phone(http_request)
-    if found.principal.is_guest:
+    elif principal.shares_number:
+        private_cases.restrict_shared_phone(http_request)
+    if principal.is_guest:
         guests.restrict_guest(http_request)
+
+
+def find_browser_caller(http_request: Request) -> Caller | None:
+    """Return the caller whose session is in the browser's cookie."""
+    return app_services().sessions.find(http_request.cookies.get(COOKIE, ""))
 
 
 def find_locked_session(http_request: Request) -> Session | None:
     """Return the session in the browser's cookie if it is locked."""
-    found = app_services().sessions.find(http_request.cookies.get(COOKIE, ""))
+    found = find_browser_caller(http_request)
     return found.session if found is not None and found.session.is_locked else None
 
 

@@ -71,6 +71,7 @@ def make_query_view(
     finish: Finish | None = None,
     check: Check | None = None,
     *,
+    work_out: WorkOut | None = None,
     timeout_s: float = TIMEOUT_S,
 ) -> View:
     """Return the view for a query; `finish` can add to the answer of the service."""
@@ -79,9 +80,8 @@ def make_query_view(
         query = query or {}
         if check is not None:
             check(query)
-        found = cast(
-            "msgspec.Struct", send_query(message(**query, **_validate_path(path)), timeout_s=timeout_s)
-        )
+        params = {**query, **_validate_path(path), **(work_out(query) if work_out else {})}
+        found = cast("msgspec.Struct", send_query(message(**params), timeout_s=timeout_s))
         if getattr(found, "items", None) == () and query.get("cursor") is None:
             check_codes(query)
         return answer(found if finish is None else finish(found))

@@ -80,13 +80,15 @@ class Routes:
         name: str = "",
         without: Collection[str] = (),
         check: Check | None = None,
+        work_out: WorkOut | None = None,
         finish: Finish | None = None,
         problems: Sequence[str] = (),
         timeout_s: float = TIMEOUT_S,
     ) -> None:
         """Declare a route for a query. The query's fields that are not in the path become query parameters.
 
-        `check` validates the parameters first, and `finish` can add to the service's answer.
+        `check` validates the parameters first, `work_out` computes further fields of the query, and `finish`
+        can add to the service's answer.
         """
         schema = query_of(message, without={*_PARAMETER.findall(path), *without})
         view = self.view(
@@ -98,7 +100,7 @@ class Routes:
             query=schema,
             problems=problems,
         )
-        forward = make_query_view(message, finish, check, timeout_s=timeout_s)
+        forward = make_query_view(message, finish, check, work_out=work_out, timeout_s=timeout_s)
         view(_name_view(forward, name or message.method, message))
 
     def command(

@@ -4,15 +4,12 @@ The clerk who handed the code out could have used it. A route is closed to such 
 here.
 """
 
-from http import HTTPStatus
-
-from flask import Request, Response, after_this_request
+from flask import Request
 
 from chassis.refusal import Forbidden
 from contracts.intake.queries import GetCase
-from gateway.app_services import app_services, caller, principal, send_query
+from gateway.app_services import principal, send_query
 
-_REPORT = "cases.report_case"
 _BEFORE_FOLLOWING = ("cases.support_case", "nearby.matter_following", "nearby.follow_case")
 # These leave the report as it is. Intake takes a yes to a danger from any session, and checks a no itself.
 _ON_ANY_CASE = (*_BEFORE_FOLLOWING, "nearby.unfollow_case", "nearby.urge_case", "danger.state_danger")
@@ -21,7 +18,7 @@ ALLOWED = frozenset(
         "sessions.who_am_i",
         "sessions.end_session",
         # Reporting
-        _REPORT,
+        "cases.report_case",
         "media.upload",
         "uploads.begin_upload",
         "uploads.upload_state",
@@ -69,8 +66,6 @@ def restrict_window_session(http_request: Request) -> None:
         raise Forbidden(
             "a window code only lets you report and follow reports; sign in by phone, or ask at the window"
         )
-    if http_request.endpoint == _REPORT:
-        after_this_request(_record_report)
     require_visible_case(http_request)
     case_id = (http_request.view_args or {}).get("case_id")
     alters = http_request.method not in {"GET", "HEAD"} and http_request.endpoint not in _ON_ANY_CASE
@@ -87,9 +82,3 @@ def require_visible_case(http_request: Request) -> None:
     # read it yet, and no confidential case can be supported.
     if case_id is not None and http_request.endpoint not in {"cases.get_case", *_BEFORE_FOLLOWING}:
         send_query(GetCase(case_id=case_id))
-
-
-def _record_report(response: Response) -> Response:
-    if response.status_code == HTTPStatus.CREATED:
-        app_services().sessions.record_report(caller().session, response.get_json()["case_id"])
-    return response

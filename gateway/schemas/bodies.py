@@ -263,6 +263,12 @@ class LookupCodeSignIn(_OnDevice):
     lookup_code = Text(required=True, load_only=True, validate=_make_length_validator(1, 64))
 
 
+class PrivateMatterCode(Strict):
+    """The code of a case, or a window code; case, spaces and hyphens do not matter."""
+
+    code = Text(required=True, load_only=True, validate=_make_length_validator(1, 64))
+
+
 class UploadForm(Strict):
     """The form of an upload. The declared kind is checked against the file."""
 

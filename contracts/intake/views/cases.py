@@ -411,6 +411,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 
     `incident_id` is the incident whose main case this is, or which this report is part of.
 
+    `shared_phone` marks a private matter whose reporter shares a phone, for those who read the report.
+
     `absences` are the persons of the case who have died or left. Only staff who may know them get it.
 
     `transcripts` are those of the recordings in `evidence`, oldest first. `unheard` is true while one of the
@@ -469,6 +471,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     restriction: Restriction = UNRESTRICTED
     verifier: str = "grid_worker"
     kept_for: KeptFor | UnsetType = UNSET
+    shared_phone: bool | UnsetType = UNSET
     absences: tuple[CaseAbsence, ...] | UnsetType = UNSET
     unheard: bool | UnsetType = UNSET
     transcripts: tuple[Transcript, ...] | UnsetType = UNSET

@@ -9,10 +9,7 @@ from uuid import UUID
 from contracts.limits import Cursor, PageSize
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.accounts import AccountView
-from contracts.registry.views.people import (
-    CodeRequested,
-    PhoneHolders,
-)
+from contracts.registry.views.people import CodeRequested, PhoneHolders
 from contracts.registry.views.phones import PhoneChanges, SharedPhones
 from contracts.registry.views.sessions import CodeDelivery, SessionStatus, SignOuts, WindowCode
 
@@ -54,14 +51,14 @@ class GetCodeDelivery(RegistryQuery[CodeDelivery]):
 
 
 class HandOutWindowCode(RegistryWritingQuery[WindowCode]):
-    """Make a window code 窗口登录码 for a person of your community, and log that you did."""
+    """Make a window code 窗口登录码 for a person whom you look after, and log that you did."""
 
     method: ClassVar[str] = "hand_out_window_code"
     person_id: UUID
 
 
 class SignInByWindowCode(RegistryWritingQuery[AccountView]):
-    """Sign a resident in with a window code, and return the account."""
+    """Use a window code up, and return the resident's account. A caller can use only their own code."""
 
     method: ClassVar[str] = "sign_in_by_window_code"
     code: str

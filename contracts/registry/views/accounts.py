@@ -16,6 +16,7 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     """An account with its roles and place as of today.
 
     `shared_phone` means that the resident signed in with a shared phone, without proving their identity.
+    `shares_number` means that their number is on record for others too, however they signed in.
     `revision` and `last_sign_out` are given when a resident signs in; see `GetSessionStatus`. A guest is not
     on the register. `phone_unconfirmed_since` is when staff entered a number that is still unconfirmed.
     """
@@ -29,6 +30,7 @@ class AccountView(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
     department: str | None
     appointments: tuple[Appointment, ...] = ()
     shared_phone: bool = False
+    shares_number: bool = False
     revision: int = 0
     last_sign_out: int = 0
     is_guest: bool = False

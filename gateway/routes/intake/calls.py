@@ -87,8 +87,8 @@ def find_progress(body: dict[str, Any]) -> Response:
 def phone_for_question(case_id: UUID) -> Response:
     """Return a caller's phone number while a question to them is open. The access is logged.
 
-    The report must have been taken by the hotline or a clerk. Only staff who may enter the answer may send
-    this request.
+    The report must have been taken by the hotline or a clerk, or be a private matter from a shared phone.
+    Only staff who may enter the answer may send this request.
     """
     caller = send_query(GetCallerWithQuestion(case_id=case_id))
     asked = RevealPhone(

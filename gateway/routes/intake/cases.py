@@ -1,5 +1,6 @@
 """Reporting and reading cases."""
 
+from collections.abc import Mapping
 from typing import Any
 from uuid import UUID
 
@@ -10,13 +11,7 @@ from chassis.refusal import NotFound
 from contracts.dispatch.queries import GetLedger, ListOrdersOfCase
 from contracts.dispatch.views import Ledger, OrderPage
 from contracts.intake.commands import cases as commands
-from contracts.intake.queries import (
-    GetCase,
-    GetSeal,
-    GetTimeline,
-    ListCases,
-    ListNearbyCases,
-)
+from contracts.intake.queries import GetCase, GetSeal, GetTimeline, ListCases, ListNearbyCases
 from contracts.intake.views.cases import CaseView
 from contracts.intake.views.erasure import BLACK
 from contracts.vocabulary import Evidence, MediaKind, Role
@@ -32,6 +27,7 @@ from gateway.routes.intake.supervisors import add_supervisor_names
 from gateway.routes.intake.timeline import add_resolutions
 from gateway.routes.locating import locate_and_check_report, locate_report
 from gateway.routing.guests import check_report_allowance
+from gateway.routing.private_cases import record_report
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of, query_of
 from gateway.server.postponing import can_postpone, postpone_request, reserve_waiting_thread
@@ -58,6 +54,11 @@ def _check_grid(body: dict[str, Any]) -> None:
         check_report(principal(), body["grid"], app_services().places)
 
 
+def _prepare_report(report: Mapping[str, Any]) -> dict[str, Any]:
+    record_report(report)
+    return check_report_allowance() | locate_and_check_report(report)
+
+
 routes.command(
     "/cases",
     commands.ReportCase,
@@ -67,7 +68,7 @@ routes.command(
     status=201,
     location="/cases/{case_id}",
     check=_check_grid,
-    work_out=lambda report: check_report_allowance() | locate_and_check_report(report),
+    work_out=_prepare_report,
     problems=(*_REPORTED, "place_unclear", "guest_limit"),
     example={
         "grid": "c01-g01",

@@ -19,6 +19,7 @@ from gateway.auth.access import CLERK, OPERATOR, PUBLIC, only
 from gateway.routes.common import STEP, WORDS
 from gateway.routes.locating import locate_report
 from gateway.routes.proceedings.persons import check_persons
+from gateway.routing.private_cases import record_report
 from gateway.routing.routes import Routes
 
 routes = Routes("applications", "The catalogue of services, and the steps of an application 申请办事.")
@@ -41,6 +42,7 @@ def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
         raise Invalid(
             "apply for yourself or your household; others apply at the service centre", field="applicant"
         )
+    record_report(application)
     found = send_query(FindGrid(building=member.household))
     return {"found_grid": found.grid, "found_place": found.place}
 

@@ -29,7 +29,7 @@ from gateway.auth.sessions import STAFF, Session
 from gateway.auth.sign_ins import SignInMethod
 from gateway.http.responses import answer
 from gateway.routes.registry.sign_ins import record_sign_in
-from gateway.routing.authentication import COOKIE, find_locked_session
+from gateway.routing.authentication import COOKIE, find_browser_caller
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import (
     CodeRequest,
@@ -152,14 +152,14 @@ def open_residents_session(body: dict[str, Any]) -> Response:
 @routes.view(
     "POST",
     "/people/<uuid:person_id>/window-codes",
-    only(Role.CLERK, Role.COMMITTEE),
+    only(Role.CLERK, Role.COMMITTEE, Role.DISPATCHER, Role.INSPECTOR),
     answer=WindowCode,
     status=201,
     keyed=False,
     problems=("not_found",),
 )
 def hand_out_window_code(person_id: UUID) -> Response:
-    """Create a sign-in code for a person at the service window.
+    """Create a sign-in code for a person at the service window or the guidance centre.
 
     The person's earlier code becomes invalid. The request is logged.
     """
@@ -258,7 +258,8 @@ def start_session(
 ) -> Response:
     """Open a session for an account, and return it as the response.
 
-    If the browser has a locked session, that session is revoked.
+    If the browser has a locked session, that session is revoked. If it has one of the same resident, as
+    before she proves her identity to vote, the device keeps its private matters.
     """
     account = Account(
         account_id=str(found.account_id),
@@ -269,6 +270,7 @@ def start_session(
         department=found.department,
         # The services refuse an unproven resident's ballots and data too.
         shared_phone=found.shared_phone or by_window_code,
+        shares_number=(found.shares_number and not by_window_code) or UNSET,
         by_window_code=by_window_code or UNSET,
         guest="phone" if found.is_guest else UNSET,
         phone_unconfirmed_since=found.phone_unconfirmed_since or UNSET,
@@ -282,8 +284,11 @@ def start_session(
         last_sign_out=found.last_sign_out,
         idle_limit=app_services().desk_rules.get_idle_limit(found.roles) if lock_when_idle else None,
     )
-    if (locked := find_locked_session(request)) is not None:
-        app_services().sessions.revoke(locked)
+    earlier = find_browser_caller(request)
+    if earlier is not None and earlier.session.is_locked:
+        app_services().sessions.revoke(earlier.session)
+    elif earlier is not None and account.shares_number and earlier.principal.subject == account.account_id:
+        app_services().sessions.add_private_cases(session, earlier.principal.private_cases or ())
     opened = SessionOpened(
         token=token, expires_at=session.expires_at, account=account, locks_at=session.locks_at or UNSET
     )

@@ -206,9 +206,12 @@ def _may_be_private(question: Question, recogniser: Recogniser) -> bool:
 def list_own_questions(
     database: Database, principal: Principal, _query: ListOwnQuestions
 ) -> AnsweredQuestions:
-    """Return what the caller has asked."""
+    """Return what the caller has asked; on a shared phone, nothing that may be private."""
     with database.reading() as connection:
         found = Questions.read(connection, _OWN, {"caller": require_account_id(principal)})
+        if found and principal.shares_number:
+            recogniser = load_recogniser(connection, to_local_day(cell_now(connection)))
+            found = [each for each in found if not _may_be_private(each, recogniser)]
     return _build_views(
         [each for each in found if principal.may_read_secrets_of(each.at) or not asks_for_secrecy(each.text)]
     )

@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.cursors import Cursors
-from chassis.data.sql import Condition, inline
+from chassis.data.sql import Condition, equals_any, inline
 from services.notify.message.repository import messages
 from services.notify.message.secrecy import build_confidential_since
 from services.notify.message.threads import build_is_earlier
@@ -29,12 +29,13 @@ class Inbox(NamedTuple):
     """Which messages to list.
 
     If `unconfirmed_since` is set, messages about confidential reports that were made up to that time are left
-    out.
+    out. So are all messages about the cases in `withheld`.
     """
 
     person: UUID
     about: About
     unconfirmed_since: datetime | None = None
+    withheld: tuple[UUID, ...] = ()
 
 
 class Wanted(NamedTuple):
@@ -118,4 +119,6 @@ def _build_filters(inbox: Inbox) -> list[Condition]:
     filters = [messages.c.person == inbox.person, _KINDS[inbox.about]]
     if inbox.unconfirmed_since is not None:
         filters.append((_CONFIDENTIAL_SINCE <= inbox.unconfirmed_since).is_not(sa.true()))  # noqa: SIM300 - an SQL expression
+    if inbox.withheld:
+        filters.append(~equals_any(messages.c.case_id, inbox.withheld))
     return filters

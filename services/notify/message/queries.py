@@ -39,7 +39,7 @@ def list_messages(database: Database, principal: Principal, query: ListMessages)
     if not 1 <= limit <= MAX_PAGE_SIZE:
         raise InvalidCount(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
     below = CURSORS.decode(query.cursor)
-    inbox = Inbox(person, _get_requested_kinds(query), principal.unconfirmed_since)
+    inbox = Inbox(person, _get_requested_kinds(query), principal.unconfirmed_since, query.withheld)
     wanted = Wanted(query.unread_only, query.threads, query.case_id)
     with database.snapshot() if query.threads else database.reading() as connection:
         found = listing.list_page(connection, inbox, wanted, below=below, limit=limit + 1)

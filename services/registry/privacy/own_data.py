@@ -68,9 +68,8 @@ def get_own_record(database: Database, principal: Principal, _query: GetOwnRecor
         is_confirmed = principal.unconfirmed_since is None
         notes = rounds.list_notes(connection, principal.account, grids=None, with_canvasses=is_confirmed)
         notes += canvasses.list_notes(connection, principal.account, grids=None) if is_confirmed else ()
-        seen_by = reads.list_reveals(
-            connection, principal.account, limit=_MAX_ROWS, confidential=is_confirmed
-        )
+        is_alone = is_confirmed and not principal.shares_number
+        seen_by = reads.list_reveals(connection, principal.account, limit=_MAX_ROWS, confidential=is_alone)
         record = _load_person_record(connection, principal.account, with_facts=is_confirmed)
     return msgspec.structs.replace(record, offers=offers, notes=record.notes + notes, seen_by=seen_by)
 

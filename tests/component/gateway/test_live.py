@@ -10,11 +10,11 @@ from uuid import UUID
 import msgspec
 import pytest
 
-from chassis.principal import Principal
+from chassis.principal import DEVICE_CASES, Principal
 from chassis.refusal import Unavailable
 from contracts.envelope import join
 from contracts.governance.events import DecisionMoved
-from contracts.procedures import UNRESTRICTED
+from contracts.procedures import UNRESTRICTED, Restriction
 from contracts.registry.events import AccountOpened, AccountSignedOut
 from contracts.vocabulary import Role
 from gateway.live.changes import Change, concerns, encode_change, read
@@ -100,6 +100,18 @@ def test_a_page_is_told_by_id_and_the_gateways_handle_is_free(pages: Pages) -> N
     assert head.startswith(b"HTTP/1.1 200 OK")
     assert json.loads(told.partition(b"data: ")[2])["case_id"] == str(CASE)
     assert b"data:" not in stranger.recv(4096)
+
+
+def test_a_shared_phone_is_not_told_the_id_of_another_devices_private_matter(pages: Pages) -> None:
+    his, hers = (
+        pages.connect(
+            Principal(subject=str(REPORTER), roles=frozenset({"resident"}), scope={DEVICE_CASES: ids})
+        )
+        for ids in ("", str(CASE))
+    )
+    pages.streams.broadcast([msgspec.structs.replace(CHANGE, restriction=Restriction(confidential=True))])
+    pages.streams.turn(0)
+    assert [str(CASE).encode() in each.recv(4096) for each in (his, hers)] == [False, True]
 
 
 def test_a_page_that_has_gone_and_one_that_is_too_old_are_let_go(pages: Pages) -> None:

@@ -58,6 +58,7 @@ def test_whatever_changes_something_names_its_key(document: dict[str, Any]) -> N
         ("POST", "/api/v1/sessions/window"),
         ("POST", "/api/v1/sessions/guests"),
         ("POST", "/api/v1/sessions/lookup"),
+        ("POST", "/api/v1/sessions/current/private-matters"),
         ("POST", "/api/v1/sessions/wechat"),
         ("POST", "/api/v1/operations/test-messages"),
         ("POST", "/api/v1/people/{person_id}/window-codes"),

@@ -10,7 +10,7 @@ import { preloadComponent } from '../lib/preload'
 import { waiting } from '../outbox/outbox'
 import { useChoice } from '../router/choice'
 import { hasDesk, id, wideScreen } from '../router/router'
-import { hasRole } from '../session/session'
+import { account, hasRole } from '../session/session'
 import Listing from '../ui/Listing.vue'
 import PageFrame from './PageFrame.vue'
 
@@ -30,6 +30,7 @@ const title = computed(() => (caseView.value ? firstSentence(caseTitle(caseView.
 const { chosen, choose } = useChoice()
 
 const CheckPage = defineAsyncComponent(() => import('../phone/round/CheckPage.vue'))
+const PrivateMatters = defineAsyncComponent(() => import('../signin/window/PrivateMatters.vue'))
 const showsDetails = ref(false)
 /** A case that waits for a grid worker's check on site opens on its form. */
 const opensOnCheck = computed(() => {
@@ -49,5 +50,6 @@ const opensOnCheck = computed(() => {
     <Listing :query="caseQuery" :empty="false" empty-text="">
       <Case v-if="caseView" :view="caseView" :step="chosen" @update:step="choose" />
     </Listing>
+    <PrivateMatters v-if="account?.shares_number && caseQuery.error.value" />
   </PageFrame>
 </template>

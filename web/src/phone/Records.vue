@@ -23,6 +23,7 @@ const AskPlace = defineAsyncComponent(() => import('../case/steps/AskPlace.vue')
 const DangerQuestion = defineAsyncComponent(() => import('../case/danger/DangerQuestion.vue'))
 const GuestInfo = defineAsyncComponent(() => import('../signin/guest/GuestInfo.vue'))
 const Offices = defineAsyncComponent(() => import('../district/offices/Offices.vue'))
+const PrivateMatters = defineAsyncComponent(() => import('../signin/window/PrivateMatters.vue'))
 const UnconfirmedPhone = defineAsyncComponent(() => import('../signin/window/UnconfirmedPhone.vue'))
 const WorkerRecords = defineAsyncComponent(() => import('./records/WorkerRecords.vue'))
 const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowLimits.vue'))
@@ -115,6 +116,7 @@ const advice = useAdvice(
         </PageSection>
       </Listing>
       <GuestInfo v-if="account?.guest" :has-reported="!!latestCase" />
+      <PrivateMatters v-if="account?.shares_number" />
       <UnconfirmedPhone v-if="account?.phone_unconfirmed_since" />
       <WindowLimits v-if="account?.by_window_code" />
       <a v-else-if="hasRole('resident') && !account?.guest" class="button plain" href="/earlier">

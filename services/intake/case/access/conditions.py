@@ -4,7 +4,6 @@ Each public condition is complete by itself. `tests/integration/intake/case/test
 """
 
 from collections import defaultdict
-from datetime import datetime
 from functools import lru_cache
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -25,7 +24,7 @@ from chassis.data.sql import (
     text_at,
 )
 from chassis.principal import COMMUNITY_WORK
-from contracts.procedures import AUDIENCES, GUIDANCE_CENTRE, PROCEDURES, STAFF, CaseAudience
+from contracts.procedures import AUDIENCES, GUIDANCE_CENTRE, PROCEDURES, STAFF, CaseAudience, Procedure
 from contracts.vocabulary import Role
 from services.intake.case.model.expressions import (
     ACCUSED_ROLE,
@@ -56,6 +55,9 @@ _AUDIENCE = sa.func.coalesce(c.audience, _USUAL_AUDIENCE)
 _IS_SECRET = sa.or_(
     IS_CONFIDENTIAL,
     is_one_of(_AUDIENCE, (name for name, rules in AUDIENCES.items() if Role.CLERK not in rules.reads)),
+)
+_IS_KEPT_FROM_FAMILY = sa.or_(
+    _IS_SECRET, sa.and_(inline(CaseAudience.WINDOW) == _AUDIENCE, inline(Procedure.APPLICATION) != PROCEDURE)
 )
 
 
@@ -134,14 +136,21 @@ def is_taken_by(account: UUID | None) -> Condition:
     return equals(text_at(c.privacy, "taken_by"), None if account is None else str(account))
 
 
-def select_joined_in_secret(account: UUID | None, until: datetime) -> Query:
-    """Select the main cases into which an account's secret reports, made up to `until`, were merged."""
+def select_joined_in_secret(visibility: Visibility) -> Query:
+    """Select the main cases into which reports were merged that are kept from the caller's session."""
     return (
         sa.select(supporters.c.case_id)
         .join(cases, c.case_id == supporters.c.from_case)
-        .where(equals(supporters.c.account_id, account), _IS_SECRET, c.reported_at <= until)
+        .where(equals(supporters.c.account_id, visibility.reporter_id), _is_kept_from_session(visibility))
         .correlate(None)
     )
+
+
+def _is_kept_from_session(visibility: Visibility) -> Condition:
+    ids, until = visibility.secrets, visibility.secrets_after
+    is_unlisted = sa.false() if ids is None else ~equals_any(c.case_id, ids)
+    is_earlier = sa.false() if until is None else c.reported_at <= until
+    return sa.and_(_IS_KEPT_FROM_FAMILY if visibility.shares_number else _IS_SECRET, is_unlisted | is_earlier)
 
 
 def _list_reasons(visibility: Visibility) -> list[Condition]:
@@ -175,9 +184,6 @@ def _is_not_withheld(visibility: Visibility) -> Condition:
     if account is not None and visibility.roles.isdisjoint(STAFF):
         is_shown |= is_supported_by(c.case_id, account)
     terms: list[Condition] = [is_shown | _is_own(visibility)]
-    if visibility.secrets is not None:
-        terms.append(~_IS_SECRET | equals_any(c.case_id, visibility.secrets))
-    if (until := visibility.secrets_after) is not None:
-        terms.append(~_IS_SECRET | (c.reported_at > until))
-        terms.append(c.case_id.not_in(select_joined_in_secret(account, until)))
+    if visibility.is_limited:
+        terms += [~_is_kept_from_session(visibility), c.case_id.not_in(select_joined_in_secret(visibility))]
     return sa.and_(*terms)

@@ -259,7 +259,7 @@ def _may_read_held_text(principal: Principal, case: Case) -> bool:
     if (held := case.privacy.held) is None or principal.has(*CENTRE):
         return True
     if case.is_reported_by(principal.account):
-        return principal.may_alter(case.case_id) and principal.may_read_secrets_of(held.since)
+        return principal.may_open(case.case_id) and principal.may_read_secrets_of(held.since)
     is_own_call = principal.has(Role.HOTLINE) and case.report.reported_by is By.HOTLINE
     return is_own_call or (held.taken_by is not None and held.taken_by == principal.account)
 

@@ -99,7 +99,7 @@ def lapses(facts: GuardInput) -> bool:
     """The limit has passed, the reporter could read the question, and the case has no followers or danger."""
     case = facts.case
     # An applicant was given the list of missing papers in writing.
-    may_be_unaware = (case.report.is_relayed or is_reporter_absent(case)) and not case.awaits_papers
+    may_be_unaware = (case.may_miss_questions or is_reporter_absent(case)) and not case.awaits_papers
     return has_limit_passed(facts) and not (
         facts.related.has_followers or case.danger.is_active or may_be_unaware
     )

@@ -257,6 +257,16 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.confidential or self.lasting_audience is not CaseAudience.COMMUNITY
 
     @property
+    def is_bound_to_device(self) -> bool:
+        """Whether this is a private matter from a shared phone, which other devices open only with a code."""
+        return self.privacy.shared_phone and self.restriction.is_kept_from_family
+
+    @property
+    def may_miss_questions(self) -> bool:
+        """Whether the reporter may have no way to read a question, so that staff have to ring."""
+        return self.report.is_relayed or self.is_bound_to_device
+
+    @property
     def restriction(self) -> Restriction:
         """The limits on access to the case."""
         accused, inherited, audience = self.accusation or Accusation(), self.privacy.inherited, self.audience

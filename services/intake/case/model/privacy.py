@@ -38,12 +38,13 @@ class Privacy(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     An `unread` report waits for the centre. `names_post` stays true once its reporter has mentioned a staff
     post or a local organisation. `taken_by` is the clerk who entered the report for a caller. `shared` is
     true if the community may read a danger of any kind, because a neighbour watch raised it or a dispatcher
-    has released it.
+    has released it. `shared_phone` is true if the reporter signed in by a number that others have too.
     """
 
     unread: bool = False
     names_post: bool = False
     taken_by: UUID | None = None
     shared: bool = False
+    shared_phone: bool = False
     held: HeldWords | None = None
     inherited: Inheritance = Inheritance()

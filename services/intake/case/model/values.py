@@ -145,10 +145,7 @@ class Report(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_relayed(self) -> bool:
-        """Whether the hotline or a clerk entered the report for somebody.
-
-        That person may have no way to read a question.
-        """
+        """Whether the hotline or a clerk entered the report for somebody."""
         return self.reported_by in {By.HOTLINE, By.CLERK}
 
     @property

@@ -138,8 +138,11 @@ def get_caller_to_ask(
     """
     with database.reading() as connection:
         case = load_visible(connection, principal, query.case_id).case
-    account = get_caller_with_question(case, principal)
-    return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
+    account, is_secret = (
+        get_caller_with_question(case, principal),
+        case.confidential or case.is_bound_to_device,
+    )
+    return ReporterToCall(account_id=account, number=case.number, confidential=is_secret)
 
 
 def get_reporter_for_department(

@@ -15,9 +15,9 @@ from chassis.data.engine import Database
 from chassis.data.sql import array_of, equals_any, fetch_values, inline, json_at, text_at
 from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer
-from contracts.intake.queries import ListOwnReports
+from contracts.intake.queries import ListOwnReports, ListWithheldCases
 from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
-from services.intake.case.access.conditions import select_joined_in_secret
+from services.intake.case.access.conditions import is_visible, select_joined_in_secret
 from services.intake.case.access.disclosure import WHOLE, hide_unreadable, is_kept_from_session
 from services.intake.case.model.case import Case, copy_fields
 from services.intake.case.model.expressions import IS_CONFIDENTIAL
@@ -25,6 +25,7 @@ from services.intake.case.model.tables import cases, supporters
 from services.intake.case.model.values import Stage
 from services.intake.case.queries.views import list_transcripts
 from services.intake.case.store.repository import CaseStore
+from services.visibility import get_visibility
 
 _PAGE = 100
 _REPORTED = """
@@ -101,10 +102,20 @@ def list_own_reports(database: Database, principal: Principal, query: ListOwnRep
 
 
 def find_joined_in_secret(connection: Connection, principal: Principal) -> set[UUID]:
-    """Return the main cases of the reports that are hidden until the caller confirms their phone number."""
-    if principal.unconfirmed_since is None:
-        return set()
-    return set(connection.scalars(select_joined_in_secret(principal.account, principal.unconfirmed_since)))
+    """Return the main cases of the reports that are kept from the caller's session."""
+    visibility = get_visibility(principal)
+    return set(connection.scalars(select_joined_in_secret(visibility))) if visibility.is_limited else set()
+
+
+def list_withheld_cases(
+    database: Database, principal: Principal, _query: ListWithheldCases
+) -> tuple[UUID, ...]:
+    """Return the cases that the caller has reported or supports, and that her session does not open."""
+    limited = get_visibility(principal)
+    whole = msgspec.structs.replace(limited, secrets=None, secrets_after=None)
+    withheld = sa.select(cases.c.case_id).where(is_visible(whole), is_visible(limited).is_not(sa.true()))
+    with database.reading() as connection:
+        return tuple(connection.scalars(withheld))
 
 
 def _build_view(case: Case) -> OwnReport:
@@ -122,4 +133,4 @@ def _add_ratings(connection: Connection, reports: Sequence[Case]) -> list[Case]:
     return [each.with_changes(**said.get(each.case_id, {})) for each in reports]
 
 
-QUERIES = (answer(ListOwnReports, list_own_reports),)
+QUERIES = (answer(ListOwnReports, list_own_reports), answer(ListWithheldCases, list_withheld_cases))

@@ -46,6 +46,7 @@ _FACTS = {
 def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras: CaseExtras) -> CaseView:
     """Return the view of a case, limited to what the caller may see. It never names the reporter."""
     unheard = {each.media_id for each in case.unheard_recordings}
+    is_bound = case.is_bound_to_device and disclosure.access is Access.ORIGINAL
     case = hide_unreadable(case, disclosure)
     due = get_current_deadline(
         case.state, extras.wait, due_at=case.work.due_at, provisional=case.work.due_provisional
@@ -62,6 +63,7 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
         "evidence": _to_evidence(case.documents),
         "transcripts": list_transcripts(case, unheard) or msgspec.UNSET,
         "unheard": any(each.media_id in unheard for each in case.documents) or msgspec.UNSET,
+        "shared_phone": is_bound or msgspec.UNSET,
         "verifier": list_verifiers(case)[0],
         "incident_id": case.current_incident or msgspec.UNSET,
         "city_due_at": (disclosure.access is not Access.PROGRESS and case.work.city_due_at) or msgspec.UNSET,

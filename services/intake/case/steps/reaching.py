@@ -40,7 +40,7 @@ def ask(case: Case, command: AskByDepartment, principal: Principal, *, now: date
         actor,
         changes={"question": question, "answer": None},
         detail={"question": question, "department": principal.department or ""},
-        event_fields={"relayed": case.report.is_relayed and not is_reporter_absent(case)},
+        event_fields={"relayed": case.may_miss_questions and not is_reporter_absent(case)},
     )
 
 
@@ -94,9 +94,9 @@ def get_reporter_in_danger(case: Case, principal: Principal, *, awaits_help: boo
 
 
 def get_caller_with_question(case: Case, principal: Principal) -> UUID:
-    """Return the account of a phone caller who has an open question, so that staff can ring them.
+    """Return the account of a reporter who may have no way to read an open question.
 
-    Such a caller may have no way to read the question. Any member of staff who may enter the answer may ring.
+    Any member of staff who may enter the answer may ring them.
 
     Raises: Forbidden, ForeignGrid, PhoneWithheld, ReporterUnknown.
     """
@@ -105,7 +105,7 @@ def get_caller_with_question(case: Case, principal: Principal) -> UUID:
         list_roles(case, Step.ANSWER_QUESTION, principal.account) - {By.REPORTER},
         case.access_scope,
     )
-    if not (case.report.is_relayed and case.report.question_open):
+    if not (case.may_miss_questions and case.report.question_open):
         raise PhoneWithheld
     return get_reporter_to_contact(case)
 

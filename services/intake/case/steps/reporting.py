@@ -101,8 +101,9 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         case = case.with_changes(confidential_by=By.REPORTER)
     if command.for_rescuer:
         case = case.with_changes(redaction=Redaction(text=mask_numbers(text), place=True))
-    if by is By.CLERK and command.caller and not command.anonymous:
-        case = case.with_changes(privacy=Privacy(taken_by=principal.account))
+    if not command.anonymous:
+        taken_by = principal.account if by is By.CLERK and command.caller else None
+        case = case.with_changes(privacy=Privacy(taken_by=taken_by, shared_phone=principal.shares_number))
     case = complaints.flag_report(case, command)
     if case.is_reported_by(principal.account):
         own_roles = tuple(each for each in sorted(STAFF) if principal.has(each))

@@ -106,7 +106,7 @@ def build_second_case(case: Case, second: SecondCase) -> Case:
         state_since=case.report.reported_at,
         split_with=(case.case_id,),
         accusation=replace(case.accusation or Accusation(), declared=False) if case.is_complaint else None,
-        privacy=Privacy(taken_by=case.privacy.taken_by),
+        privacy=Privacy(taken_by=case.privacy.taken_by, shared_phone=case.privacy.shared_phone),
         **copy_fields(case, _SAME),
     )
     return screening.screen_report(inherit(new, case))

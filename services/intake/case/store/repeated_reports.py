@@ -1,6 +1,7 @@
 """Joins a repeated report to the open case with the same reporter, text and place."""
 
 from collections import defaultdict
+from collections.abc import Iterator
 from hashlib import md5
 from operator import attrgetter
 from uuid import UUID
@@ -71,7 +72,7 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
         return None
     store, key = uow.store(SameWords), _hash_report(new.place.grid, new.report.text)
     known = store.get(key) or ()
-    for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.report.reporter_id):
+    for case in _load_own(new, known, uow):
         if case is None or case.state not in _JOINABLE or not _is_same_matter(new, case):
             continue
         held = {each.sha256 for each in case.documents}
@@ -83,6 +84,12 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
             return add_evidence(case, addition, uow.principal, now=uow.now)
     store.put(key, ((new.report.reporter_id, new.case_id), *known))
     return None
+
+
+def _load_own(new: Case, known: _Reports, uow: UnitOfWork) -> Iterator[Case | None]:
+    """Load the reporter's cases, but none that a relative could get at by repeating its words."""
+    own = (each for by, each in known if by == new.report.reporter_id and uow.principal.may_open(each))
+    return map(uow.store(CaseStore).get, own)
 
 
 def _hash_report(grid: str, text: str) -> str:
@@ -150,7 +157,7 @@ def find_repeated_report(new: Case, uow: UnitOfWork) -> Outcome | None:
         return None
     store, key = uow.store(JoinedReports), (new.incident_id, new.place.grid)
     known = store.get(key) or ()
-    for case in (uow.store(CaseStore).get(each) for by, each in known if by == new.report.reporter_id):
+    for case in _load_own(new, known, uow):
         if case is not None and _SAID(case) == _SAID(new):
             return Outcome(case, (), ())
     store.put(key, ((new.report.reporter_id, new.case_id), *known))

@@ -114,7 +114,8 @@ def get_reporter_of_danger(
         case = load_visible(connection, principal, query.case_id).case
         request = HelpRequests.find(connection, [case.case_id]).get(case.case_id)
     account = get_reporter_in_danger(case, principal, awaits_help=bool(request and request.due_at))
-    return ReporterToCall(account_id=account, number=case.number, confidential=case.confidential)
+    is_secret = case.confidential or case.is_bound_to_device
+    return ReporterToCall(account_id=account, number=case.number, confidential=is_secret)
 
 
 QUERIES = (answer(ListHelpRequests, list_help_requests), answer(GetReporterInDanger, get_reporter_of_danger))

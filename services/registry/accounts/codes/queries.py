@@ -282,7 +282,11 @@ def refresh_account(person: Person, uow: UnitOfWork) -> AccountView:
     last_sign_out = sessions.get_last_sign_out(uow.connection, person.person_id)
     since = find_unconfirmed(uow.connection, [person.person_id]).get(person.person_id)
     return msgspec.structs.replace(
-        account.to_view(""), revision=revision, last_sign_out=last_sign_out, phone_unconfirmed_since=since
+        account.to_view(""),
+        revision=revision,
+        last_sign_out=last_sign_out,
+        phone_unconfirmed_since=since,
+        shares_number=reads_people.shares_number(uow.connection, person, on=to_local_day(uow.now)),
     )
 
 

@@ -1,7 +1,8 @@
 """Window codes 窗口登录码: a clerk hands one to a resident who cannot get a code by phone.
 
 Nothing else is typed with it, so it is long enough not to be guessed. The clerk knows it too, which is why
-the gateway limits its session.
+the gateway limits its session. Entered in a session that began by a shared phone, it opens private matters:
+relatives have no such code, and the clerk has no such session.
 """
 
 import hmac
@@ -14,6 +15,7 @@ from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.processing.queries import answer_in_context
+from contracts.procedures import CENTRE
 from contracts.registry.queries.sessions import HandOutWindowCode, SignInByWindowCode
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.sessions import WindowCode
@@ -23,7 +25,7 @@ from services.registry.accounts.codes.errors import WrongCode
 from services.registry.accounts.codes.queries import refresh_account
 from services.registry.accounts.sessions import repository as sessions
 from services.registry.residents.people import reads
-from services.registry.residents.people.authority import require_managed_community
+from services.registry.residents.people.authority import may_view
 from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.repository import PersonStore, log_reveal
 from services.registry.residents.people.settings import get_person_settings
@@ -39,12 +41,11 @@ def issue_code(database: Database, context: Context, query: HandOutWindowCode) -
     Raises: Forbidden, UnknownPerson.
     """
     principal, person_id = context.require_principal(), query.person_id
-    community, code = require_managed_community(principal), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
+    code = f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
     index = _hash(str(person_id))
     with database.writing(context) as uow:
-        if reads.find_person_community(uow.connection, person_id) != community or not _may_sign_in(
-            person_id, uow
-        ):
+        community = reads.find_person_community(uow.connection, person_id)
+        if not (may_view(principal, community) and _may_sign_in(person_id, uow)):
             raise UnknownPerson
         repository.lock(uow.connection, index)
         repository.mark_all_used(uow.connection, index)
@@ -58,6 +59,8 @@ def issue_code(database: Database, context: Context, query: HandOutWindowCode) -
             revealed_to=principal.subject,
             fields=[WINDOW_CODE],
             reason=_REASON,
+            # A visit to the centre would suggest that she has a private matter.
+            confidential=principal.has(*CENTRE),
         )
     return WindowCode(code=code, valid_minutes=VALID_MINUTES)
 
@@ -68,7 +71,7 @@ def sign_in(database: Database, context: Context, query: SignInByWindowCode) -> 
         taken = repository.consume_window_code(
             uow.connection, _derive_request_id(query.code), lifetime=timedelta(minutes=VALID_MINUTES)
         )
-        if taken is None:
+        if taken is None or (context.principal is not None and context.principal.account != taken[0]):
             raise WrongCode
         person_id, bound = taken
         person = uow.store(PersonStore).get(person_id)

@@ -2,7 +2,9 @@
 
 from msgspec.structs import replace
 
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
@@ -14,6 +16,7 @@ from services.registry.residents.people import reads
 from services.registry.residents.people.authority import may_view
 from services.registry.residents.people.errors import UnknownPerson
 from services.registry.residents.people.phone_changes import find_unconfirmed
+from services.registry.residents.people.repository import PersonStore
 
 MAX_SIGN_OUTS = 100
 
@@ -40,13 +43,18 @@ def get_session_status(database: Database, principal: Principal, query: GetSessi
         found = find_by_id(connection, principal.account)
         # A guest has no account to close.
         is_closed = found.account.closed_at if found else reads.was_deleted(connection, principal.account)
+        person = PersonStore.find(connection, [principal.account]).get(principal.account)
+        today = to_local_day(cell_now(connection))
+        is_shared = person is not None and reads.shares_number(connection, person, on=today)
     if is_closed:
         return SessionStatus(revision=revision, end=SessionEnd.CLOSED)
     if is_signed_out or (found is not None and not found.account.roles):
         return SessionStatus(revision=revision, end=SessionEnd.SIGNED_OUT)
     if found is None:
         return SessionStatus(revision=revision)
-    account = replace(found.account.to_view(found.login), phone_unconfirmed_since=since)
+    account = replace(
+        found.account.to_view(found.login), phone_unconfirmed_since=since, shares_number=is_shared
+    )
     return SessionStatus(revision=revision, account=account)
 
 

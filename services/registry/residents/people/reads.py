@@ -14,7 +14,9 @@ from contracts.registry.views.people import RevealView
 from services.registry.places.organisation.models import places
 from services.registry.places.organisation.repository import select_subtree
 from services.registry.residents.people.models import persons, residences
+from services.registry.residents.people.person import Person
 from services.registry.residents.people.reasons import split_stock_reason
+from services.registry.residents.people.settings import get_person_settings
 
 _person, _residence = persons.c, residences.c
 _PERSONS = sa.select(
@@ -151,6 +153,14 @@ def list_reveals(
         )
         for row in rows
     )
+
+
+def shares_number(connection: Connection, person: Person, *, on: date) -> bool:
+    """Return whether somebody else can sign in with a person's phone number."""
+    if person.phone is None:
+        return False
+    phone_index = b"".join(get_person_settings().vault.list_person_indexes(person.phone, column="phone"))
+    return bool(find_phone_holders(connection, phone_index, on=on).keys() - {person.person_id})
 
 
 def find_phone_holders(

@@ -10,7 +10,7 @@ import pytest
 import sqlalchemy as sa
 from msgspec.structs import replace
 
-from chassis.principal import Principal
+from chassis.principal import DEVICE_CASES, Principal
 from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned, WorkOrderSigned, WorkOrderSuspended
 from contracts.intake.commands.cases import MarkConfidential
@@ -251,6 +251,19 @@ def test_a_report_taken_at_the_window_does_not_lapse_over_a_question(
     move_clock(intake, timedelta(days=14))
     timers.enforce_all_limits(intake.database)
     assert [view(intake, each).state for each in (taken, own)] == ["reported", "cancelled"]
+
+
+def test_a_private_matter_from_a_shared_phone_does_not_lapse_over_a_question(intake: Intake) -> None:
+    hers = replace(RESIDENT, scope=RESIDENT.scope | {DEVICE_CASES: ""})
+    cases = [
+        reported(intake, by, category=None, confidential=True)
+        for by in (hers, replace(RESIDENT, subject=str(uuid4())))
+    ]
+    for case in cases:
+        take(intake, a_question(case))
+    move_clock(intake, timedelta(days=14))
+    timers.enforce_all_limits(intake.database)
+    assert [view(intake, each).state for each in cases] == ["reported", "cancelled"]
 
 
 def test_added_words_are_stored_and_a_removed_photo_is_served_no_more(intake: Intake) -> None:

@@ -79,7 +79,8 @@ def list_callers(stored):
             own = scope | ({"department": department} if department else {})
             yield Principal(subject=str(ME), roles=frozenset(roles), scope=own)
     opened = " ".join(str(each.case_id) for each in stored[::2])
-    for session in ({"window": opened}, {"window": ""}, {"unconfirmed_since": NOW.isoformat()}):
+    shared, unconfirmed = {"device_cases": opened}, {"unconfirmed_since": NOW.isoformat()}
+    for session in ({"window": opened}, {"window": ""}, shared, unconfirmed, shared | unconfirmed):
         yield Principal(subject=str(ME), roles=frozenset({Role.RESIDENT}), scope=session)
 
 

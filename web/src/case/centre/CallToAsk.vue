@@ -15,7 +15,7 @@ const props = defineProps<{ view: CaseView }>()
 const STAFF_CHANNELS = ['hotline', 'phone', 'counter']
 const canCall = computed(
   () =>
-    STAFF_CHANNELS.includes(props.view.channel) &&
+    (STAFF_CHANNELS.includes(props.view.channel) || !!props.view.shared_phone) &&
     allows(props.view, 'answer_question') &&
     ['dispatcher', 'hotline', 'clerk'].some(hasRole),
 )
@@ -27,7 +27,9 @@ const { contact, lookup, revealPhone } = useReporterPhone(
 
 <template>
   <div v-if="canCall" class="wrap unprinted">
-    <p>{{ t.ringToAsk }} {{ contact?.name ? callWords.name(contact.name) : '' }}</p>
+    <p>
+      {{ view.shared_phone ? t.ringSharedPhone : t.ringToAsk }} {{ contact?.name ? callWords.name(contact.name) : '' }}
+    </p>
     <a v-if="contact" class="button" :href="`tel:${contact.phone}`">{{ callWords.call(contact.phone) }}</a>
     <button v-else type="button" class="button" :disabled="lookup.busy" @click="revealPhone">
       {{ callWords.show }}

@@ -134,16 +134,18 @@ function onDone(message: string, isDeleted = false) {
           </button>
         </div>
       </PageSection>
-      <PageSection v-if="canEditRegister()" class="unprinted" :heading="t.forPerson">
+      <PageSection v-if="canEditRegister() || !person.died_on" class="unprinted" :heading="t.forPerson">
         <div class="rail-buttons">
           <button v-if="!person.died_on" type="button" class="button wide" @click="openForm = 'windowCode'">
             {{ t.windowCode }}
           </button>
-          <button type="button" class="button wide" @click="openForm = 'handOut'">{{ t.handOut }}</button>
-          <button type="button" class="button wide" @click="openForm = 'dataRequest'">{{ t.noteRequest }}</button>
-          <button v-if="!person.died_on" type="button" class="button wide" @click="openForm = 'signOut'">
-            {{ t.signOut }}
-          </button>
+          <template v-if="canEditRegister()">
+            <button type="button" class="button wide" @click="openForm = 'handOut'">{{ t.handOut }}</button>
+            <button type="button" class="button wide" @click="openForm = 'dataRequest'">{{ t.noteRequest }}</button>
+            <button v-if="!person.died_on" type="button" class="button wide" @click="openForm = 'signOut'">
+              {{ t.signOut }}
+            </button>
+          </template>
         </div>
       </PageSection>
       <PageSection v-if="housemates.length" :heading="t.housemates">

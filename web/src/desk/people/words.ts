@@ -206,10 +206,10 @@ const zh = {
   newPhoneWaits: '请告知居民：新号码经区指导中心核实前，看不到此前的保密件，近期的表决只能投纸质票。',
   windowCode: '发放窗口登录码',
   windowCodeHow:
-    '供收不到短信验证码的居民登录。请先核对本人证件。用它登录只能上报和查看办理进展，不能投票，也看不到个人资料和以前的保密件。发放会留下记录，居民本人可以查到。',
+    '供收不到短信验证码的居民登录；与别人共用手机号的居民，用手机号登录后输入它，可以打开自己的保密件等私事，不要问原因。请先核对本人证件。用它登录只能上报和查看办理进展，不能投票，也看不到个人资料和以前的保密件。发放会留下记录，居民本人可以查到。',
   makeWindowCode: '已核对本人，生成登录码',
   windowCodeUse: (minutes: number): string =>
-    `请居民在登录页的“窗口登录码”处输入。${minutes}分钟内有效，只能用一次，关闭后不再显示。`,
+    `请居民在登录页的“窗口登录码”处输入；共用手机号的，登录后在“我的上报”下方输入。${minutes}分钟内有效，只能用一次，关闭后不再显示。`,
   windowCodeDone: '已交给本人',
   windowCodeGiven: '已发放窗口登录码。',
   signOut: '退出所有设备',
@@ -422,10 +422,10 @@ const en: typeof zh = {
     'Tell the resident: until the guidance centre confirms the new number, it opens no earlier confidential report, and any vote held soon needs a paper ballot.',
   windowCode: 'Hand out a window code',
   windowCodeHow:
-    'For a resident who cannot get a code by phone. Check their identity document first. With it they can only report and follow reports: not vote, nor read their data or earlier confidential reports. It is recorded, and the resident can see that.',
+    'For a resident who cannot get a code by phone, or who shares a phone and wants to open their private matters; do not ask why. Check their identity document first. Signed in with it, they can only report and follow reports: not vote, nor read their data or earlier confidential reports. It is recorded, and the resident can see that.',
   makeWindowCode: 'I have checked; make the code',
   windowCodeUse: minutes =>
-    `The resident enters it as the window code on the sign-in page. It works once, within ${minutes} minutes, and is not shown again.`,
+    `The resident enters it as the window code on the sign-in page or, on a shared phone, under My reports. It works once, within ${minutes} minutes, and is not shown again.`,
   windowCodeDone: 'Handed over',
   windowCodeGiven: 'The window code is handed out.',
   signOut: 'Sign out everywhere',

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Phone } from '@lucide/vue'
-import { computed, provide, ref } from 'vue'
+import { computed, defineAsyncComponent, provide, ref } from 'vue'
 import type { CaseView } from '../../api/types'
 import Facts from '../../case/Facts.vue'
 import { PHONE_BAR } from '../../case/own/phoneBar'
@@ -19,6 +19,7 @@ import { provideCase } from '../../case/view/state'
 import Offices from '../../district/offices/Offices.vue'
 import { hasOwnWords } from '../../district/procedures/procedureOf'
 import MatterMessages from '../../notifications/MatterMessages.vue'
+import { account } from '../../session/session'
 import Fold from '../../ui/Fold.vue'
 import ReadAloud from '../../ui/ReadAloud.vue'
 import Frame from '../Frame.vue'
@@ -30,6 +31,8 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView }>()
 /** The action whose form is open, or empty. */
 const step = defineModel<string>('step', { default: '' })
+
+const CaseCode = defineAsyncComponent(() => import('../../signin/window/CaseCode.vue'))
 
 /** The index in `t.stages` of the stage that a state waits for. */
 const STAGES: Record<string, number> = {
@@ -80,6 +83,7 @@ function showOffices() {
       <div class="report card">
         <Report :shows-text="saysMore" />
       </div>
+      <CaseCode v-if="view.shared_phone && account?.shares_number" :case-id="view.case_id" />
       <ReadAloud :text="spokenText" />
       <Timeline v-if="timelineLines.length" :lines="timelineLines" :ahead="stagesAhead" class="card" />
       <PhoneSteps v-model="step" :view="viewForActions" :order="undefined" :title="text" @done="onStepDone" />

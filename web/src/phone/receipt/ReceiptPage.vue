@@ -19,6 +19,7 @@ import { t } from './words'
 
 // The page after a report: whether it has arrived, and then who acts next and by when.
 
+const CaseCode = defineAsyncComponent(() => import('../../signin/window/CaseCode.vue'))
 const IncidentNote = defineAsyncComponent(() => import('./IncidentNote.vue'))
 const Offices = defineAsyncComponent(() => import('../../district/offices/Offices.vue'))
 
@@ -84,6 +85,7 @@ watch([entry, query.error], ([current, error], [earlier]) => {
       <GuestInfo v-if="account?.guest" v-show="!entry?.body.anonymous" code-only />
       <IncidentNote v-if="view?.incident_id" :id="view.incident_id" :building="view.building?.code" />
       <Slip v-if="hasArrived" :entry="entry" :view="view" />
+      <CaseCode v-if="view?.shared_phone" :case-id="view.case_id" />
       <OutboxEntries v-if="!isRefusalFirst" :entries="unsent" />
       <Offices v-if="entry?.problem?.code === 'guest_limit'" :place="String(entry.body.grid ?? '')" />
     </div>

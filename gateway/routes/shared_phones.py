@@ -1,0 +1,70 @@
+"""Opening private matters on another device, where several people share a phone number."""
+
+from typing import Any
+from uuid import UUID
+
+from flask import Response
+
+from chassis.principal import require_account_id
+from chassis.refusal import Invalid, NotFound
+from chassis.rpc_client import RemoteRefusal
+from contracts.registry.queries.sessions import SignInByWindowCode
+from gateway.answers import CaseCode
+from gateway.app_services import app_services, caller, principal, send_query
+from gateway.auth import limits, lookup_codes
+from gateway.auth.access import RESIDENT
+from gateway.http.responses import answer
+from gateway.own_data.gathering import fetch_reports, fetch_withheld_cases
+from gateway.routes.common import CASE
+from gateway.routing.routes import Routes
+from gateway.schemas.bodies import PrivateMatterCode
+
+routes = Routes("shared_phones", "Private matters of people who share a phone number.")
+
+
+@routes.view("GET", f"{CASE}/code", RESIDENT, answer=CaseCode, problems=("not_found",))
+def get_case_code(case_id: UUID) -> Response:
+    """Return the code of a case that this device has reported or got a code for."""
+    if not (principal().shares_number and principal().may_open(case_id)):
+        raise NotFound
+    return answer(CaseCode(code=app_services().case_codes.derive(case_id, caller().session.last_sign_out)))
+
+
+@routes.view(
+    "POST",
+    "/sessions/current/private-matters",
+    RESIDENT,
+    body=PrivateMatterCode,
+    status=204,
+    keyed=False,
+    problems=("too_many_requests",),
+    example={"code": "7K2M-9QXD-40BA-TR6E"},
+)
+@limits.guarded
+def open_private_matters(body: dict[str, Any]) -> Response:
+    """Open a private matter by its own code, or all your present ones by a window code.
+
+    The answer does not tell whether you have any.
+    """
+    if principal().shares_number:
+        app_services().sessions.add_private_cases(caller().session, _find_opened_cases(body["code"]))
+    return Response(status=204)
+
+
+def _find_opened_cases(code: str) -> list[UUID]:
+    """Return the cases that a code opens, the most needed last. Raises: Invalid."""
+    own = [each.case_id for each in reversed(fetch_reports(require_account_id(principal())))]
+    codes, last_sign_out = app_services().case_codes, caller().session.last_sign_out
+    if found := [each for each in own if codes.opens(code, each, last_sign_out)]:
+        return found
+    withheld = fetch_withheld_cases()
+    try:
+        send_query(SignInByWindowCode(code=lookup_codes.normalize(code)))
+    except RemoteRefusal as refusal:
+        if refusal.code != "wrong_code":
+            raise
+        raise Invalid(
+            "this code opens nothing; check it, or ask the window or the guidance centre for a new one",
+            field="code",
+        ) from refusal
+    return sorted(own, key=lambda each: each in withheld)
