@@ -115,6 +115,11 @@ CODES: dict[str, Problem] = {
         "The successor works at another place then; choose somebody else, or change their appointments first",
         "接手人届时在别处任职，请另选接手人，或先变更其任职",
     ),
+    "successor_not_appointed": Problem(
+        409,
+        "The successor lacks a role or a place for this work; choose somebody else, or appoint them too",
+        "接手人没有这项工作所需的任职，请另选接手人，或同时任命",
+    ),
     "several_persons": Problem(
         409, "Several people have this phone; say which of them", "这个手机号有几人共用，请说明是哪一位"
     ),

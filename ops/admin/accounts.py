@@ -68,13 +68,14 @@ class AccountAdmin:
         self._end_sessions(account_id, SqlSessions.revoke_staff)
         return issued
 
-    def close(self, login: str, *, successor: str | None, unattended: bool) -> StaffAccount:
+    def close(self, login: str, *, successor: str | None, appoint: bool, unattended: bool) -> StaffAccount:
         """Close an account, and end its sessions. Raises: OperatorError."""
         with self._open_registry_database() as database:
             command = CloseAccount(
                 command_id=uuid7(),
                 account_id=_find_account_id(database, login),
                 successor=None if successor is None else _find_account_id(database, successor),
+                appoint=appoint,
                 unattended=unattended,
             )
             closed = _run_in_transaction(database, lambda uow: staff_handlers.close(command, uow))

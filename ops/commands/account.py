@@ -96,11 +96,12 @@ def reset_password(admin: AccountAdmin, login: str, *, remove_second_factor: boo
 @commands.command()
 @click.argument("login")
 @click.option("--successor", help="Login of the person who takes over.")
+@click.option("--appoint", is_flag=True, help="Give the successor the roles and places that they lack.")
 @click.option("--unattended", is_flag=True, help="Close it even if nobody else has its role there.")
 @click.pass_obj
-def close(admin: AccountAdmin, login: str, successor: str | None, *, unattended: bool) -> None:
+def close(admin: AccountAdmin, login: str, successor: str | None, *, appoint: bool, unattended: bool) -> None:
     """Close the account LOGIN of somebody who has left, and end its sessions."""
-    admin.close(login, successor=successor, unattended=unattended)
+    admin.close(login, successor=successor, appoint=appoint, unattended=unattended)
     click.echo(f"{login} is closed." if successor is None else f"{login} is closed; {successor} takes over.")
 
 

@@ -43,7 +43,7 @@ def test_a_successor_checks_in_the_grid_taken_over_and_in_their_own(district: Di
     assert cases[0] not in ids(successor.get("/desks/checks", limit="100"))
 
     operator = district.person("operator")
-    closed = operator.post(f"/accounts/{leaver_id}/close", {"successor": successor_id})
+    closed = operator.post(f"/accounts/{leaver_id}/close", {"successor": successor_id, "appoint": True})
     assert closed.status_code == 200, closed.text
     # Each process of the gateway knows a session for up to two seconds.
     account = eventually(

@@ -1,5 +1,8 @@
 import { expect, test, vi } from 'vitest'
+import type { StaffAccount } from '../src/api/types'
 import AccountEmail from '../src/desk/accounts/AccountEmail.vue'
+import CloseAccount from '../src/desk/accounts/CloseAccount.vue'
+import { staff } from '../src/desk/accounts/staff'
 import Grids from '../src/desk/grids/Grids.vue'
 import ActiveAlerts from '../src/desk/operations/ActiveAlerts.vue'
 import CaseMessages from '../src/desk/operations/CaseMessages.vue'
@@ -123,6 +126,21 @@ test.each([
   await fill('电子邮箱', typed)
   await press('保存')
   await waitFor(() => expect(received[1]).toMatchObject({ method, body: typed ? { email: typed } : undefined }))
+})
+
+test('a successor who lacks the post is appointed only by a tick that names it', async () => {
+  const member = (account_id: string, display_name: string, role: string) =>
+    ({ account_id, display_name, roles: [role], appointments: [{ roles: [role] }] }) as unknown as StaffAccount
+  const account = member('a', '安润莲', 'inspector')
+  staff.value = [account, member('b', '白守义', 'hotline'), member('c', '陈立', 'inspector')]
+  const { page, fill, press, tick, sends } = openAs('operator', CloseAccount, { account })
+  await fill('接手人', 'c')
+  expect(page.textContent).not.toContain('同时任命')
+  await fill('接手人', 'b')
+  await press('停用账号')
+  await tick('同时任命白守义为：督查员 · 全区')
+  await press('停用账号')
+  await sends('/accounts/a/close', { successor: 'b', appoint: true })
 })
 
 const ZHAO = { account_id: 'z', name: '赵秀英', first_day: '2026-01-01' }

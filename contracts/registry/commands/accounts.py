@@ -59,13 +59,14 @@ class ChangeAccount(RegistryCommand[StaffAccount]):
 class CloseAccount(RegistryCommand[StaffAccount]):
     """Close the account of a member of staff who has left. It cannot be reopened.
 
-    The successor takes over the account's current and future appointments, except an appointment as operator.
-    Without a successor, the command is refused if one of the account's roles would be left vacant at its
-    place.
+    The successor must hold the account's current and future appointments, except one as operator, or be given
+    them by `appoint`. Without a successor, the command is refused if one of the account's roles would be left
+    vacant at its place.
     """
 
     method: ClassVar[str] = "close_account"
     command_id: UUID
     account_id: UUID
     successor: Annotated[UUID | None, described("The account that takes over.")] = None
+    appoint: Annotated[bool, described("Give the successor the roles and places that they lack.")] = False
     unattended: Annotated[bool, described("Close it even if nobody else works at its place.")] = False

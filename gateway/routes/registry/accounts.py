@@ -179,6 +179,7 @@ def change_account(body: dict[str, Any], account_id: UUID) -> Response:
         "last_operator",
         "place_unattended",
         "successor_elsewhere",
+        "successor_not_appointed",
         "key_reused",
     ),
     example={"successor": "0b9f7f0e-6f0e-4b0c-8f3e-0d6a1f0f7c11"},
@@ -186,8 +187,9 @@ def change_account(body: dict[str, Any], account_id: UUID) -> Response:
 def close_account(body: dict[str, Any], account_id: UUID) -> Response:
     """Close the account of somebody who has left, and end its sessions. It cannot be opened again.
 
-    The successor takes over its present and future appointments, except that of an operator. Without a
-    successor, this is refused if nobody else has the same role at the same place, unless `unattended` is set.
+    The successor must hold its present and future appointments, except that of an operator, or be given them
+    by `appoint`. Without a successor, this is refused if nobody else has the same role at the same place,
+    unless `unattended` is set.
     """
     command = CloseAccount(command_id=command_id(principal().subject), account_id=account_id, **body)
     with _end_sessions_afterwards(account_id, only_if_unknown=True):

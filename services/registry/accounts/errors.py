@@ -113,3 +113,9 @@ class SuccessorElsewhere(Refusal):
     """The successor is appointed to another place at that time and could not do the work."""
 
     code = "successor_elsewhere"
+
+
+class SuccessorNotAppointed(Refusal):
+    """The successor lacks one of the leaver's appointments, and the caller has not asked to give it."""
+
+    code = "successor_not_appointed"

@@ -31,6 +31,7 @@ from services.registry.accounts.errors import (
     LastOperator,
     PlaceUnattended,
     SuccessorElsewhere,
+    SuccessorNotAppointed,
 )
 
 # Nobody becomes an administrator, or a resident, because somebody else has left.
@@ -91,22 +92,20 @@ def close(account: Account, *, now: datetime, today: date) -> Account:
     )
 
 
-def take_over(successor: Account, leaver: Account, *, today: date) -> Account:
-    """Return the successor's account with the leaver's appointments added, starting today.
+def take_over(successor: Account, leaver: Account, *, appoint: bool, today: date) -> Account:
+    """Return the successor's account with the leaver's appointments, adding those it lacks only if `appoint`.
 
-    Raises: AccountClosed; SuccessorElsewhere; Conflict if successor and leaver are the same account.
+    Raises: AccountClosed; SuccessorElsewhere; SuccessorNotAppointed; Conflict if both are the same account.
     """
     require_open(successor)
     if successor.account_id == leaver.account_id:
         raise Conflict("somebody else has to take over", field="successor")
-    own = list_appointments(successor)
-    new = [
-        each
-        for each in _iter_transferable_appointments(leaver, today)
-        if not any(_covers(mine, each) for mine in own)
-    ]
-    for each in new:
+    own, left = list_appointments(successor), list(_iter_transferable_appointments(leaver, today))
+    new = [each for each in left if not any(_covers(mine, each) for mine in own)]
+    for each in left:
         _check_can_take_over(each, leaver, (*own, *new))
+    if new and not appoint:
+        raise SuccessorNotAppointed
     return msgspec.structs.replace(successor, appointments=(*own, *new)).as_of(today) if new else successor
 
 

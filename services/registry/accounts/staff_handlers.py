@@ -68,14 +68,14 @@ def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
 
 
 def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
-    """Close an account, and hand its appointments over to the successor, if one is named."""
+    """Close an account, and hand its work over to the successor, if one is named."""
     staff.require_operator(uow.principal)
     found, today = _load_member(command.account_id, uow), to_local_day(uow.now)
     others = _lock_other_active_accounts(uow, command.account_id)
     if staff.is_permanent_operator(found.account):
         staff.require_other_operator(others)
     if command.successor is not None:
-        _transfer_appointments(found.account, command.successor, uow)
+        _transfer_appointments(found.account, command.successor, uow, appoint=command.appoint)
     elif not command.unattended:
         staff.require_cover(found.account, others, today=today)
     account = staff.close(found.account, now=uow.now, today=today)
@@ -102,9 +102,9 @@ def publish_appointment_changes(database: Database) -> None:
                 define_account(known.value.as_of(today), uow)
 
 
-def _transfer_appointments(leaver: Account, successor_id: UUID, uow: UnitOfWork) -> None:
+def _transfer_appointments(leaver: Account, successor_id: UUID, uow: UnitOfWork, *, appoint: bool) -> None:
     before = _load_member(successor_id, uow).account
-    after = staff.take_over(before, leaver, today=to_local_day(uow.now))
+    after = staff.take_over(before, leaver, appoint=appoint, today=to_local_day(uow.now))
     if after != before:
         define_account(after, uow)
     record(

@@ -150,7 +150,7 @@ def test_what_a_successor_takes_over_applies_to_open_sessions(cell: Cell, operat
     cell.rpc.tell("registry", "close_account", staff(account_id=uuid4(), state=AccountState.CLOSED))
     both = (APPOINTMENT, Appointment(roles=(Role.INSPECTOR,)))
     cell.rpc.tell("registry", "staff_account", staff(appointments=both))
-    body = {"successor": str(ACCOUNT)}
+    body = {"successor": str(ACCOUNT), "appoint": True}
     assert cell.post(f"/accounts/{uuid4()}/close", body, token=operator).status_code == 200
     assert cell.get("/me", token=token).get_json()["account"]["roles"] == ["grid_worker", "inspector"]
 

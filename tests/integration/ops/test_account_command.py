@@ -108,9 +108,9 @@ def test_a_lost_administrators_password_is_reset_at_the_machine(district: Distri
 def test_somebody_leaves_and_a_successor_takes_over_in_open_sessions_too(district: District) -> None:
     leaver, successor = district.session_of("committee-c01"), district.session_of("inspector")
     assert "Nobody else has this role there" in str(district.run("close", "committee-c01").exception)
-    assert district.said("close", "committee-c01", "--successor", "inspector").endswith(
-        "inspector takes over.\n"
-    )
+    closing = ("close", "committee-c01", "--successor", "inspector")
+    assert "appoint them too" in str(district.run(*closing).exception)
+    assert district.said(*closing, "--appoint").endswith("inspector takes over.\n")
     assert district.lasts(leaver) is None
     kept = district.lasts(successor)
     assert kept is not None

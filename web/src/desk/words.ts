@@ -75,6 +75,8 @@ const zh = {
   closeAccountHow: '立即退出登录，以后不能再启用。请选择由谁接手未办结的工作。',
   successor: '接手人',
   noSuccessor: '暂时无人接手',
+  appointSuccessor: (name: string, posts: string[]): string => `同时任命${name}为：${posts.join('；')}`,
+  appointSuccessorHow: '任命后，接手人能查看和办理这些岗位的全部事项。不想任命的，请另选接手人。',
 
   // An invitation
   sent: (email: string, until: string): string => `设置密码的链接已发送到${email}，有效期至${until}。`,
@@ -218,6 +220,8 @@ const en: typeof zh = {
     'All sessions end at once, and the account cannot be opened again. Choose who takes over the open work.',
   successor: 'Successor',
   noSuccessor: 'Nobody for now',
+  appointSuccessor: (name, posts) => `Also appoint ${name}: ${posts.join('; ')}`,
+  appointSuccessorHow: 'They can then read and do all that belongs to these posts. If they should not, choose somebody else.',
 
   sent: (email, until) => `The link to set a password was sent to ${email}. It is valid until ${until}.`,
   handOver: 'Give this slip to the person. The link is shown only once.',

@@ -157,7 +157,7 @@ def test_who_leaves_cannot_sign_in_and_a_successor_takes_over(staffed: Database)
     leaver = employ(staffed)
     elsewhere = msgspec.structs.replace(WORKER, grid="c01-g02")
     successor = employ(staffed, elsewhere, login="li.si")
-    closed = close(staffed, leaver, successor=successor)
+    closed = close(staffed, leaver, successor=successor, appoint=True)
     assert (closed["state"], closed["roles"]) == ("closed", [])
     assert sign_in(staffed) == "wrong_credentials"
     assert of(staffed, leaver)[-1]["roles"] == []
@@ -171,7 +171,7 @@ def test_who_leaves_cannot_sign_in_and_a_successor_takes_over(staffed: Database)
 def test_a_successor_with_a_grid_of_their_own_looks_after_both_from_the_same_day(staffed: Database) -> None:
     leaver = employ(staffed)
     successor = employ(staffed, msgspec.structs.replace(WORKER, grid="c01-g02"), login="li.si")
-    close(staffed, leaver, successor=successor)
+    close(staffed, leaver, successor=successor, appoint=True)
     told = of(staffed, successor)[-1]
     assert (told["grid"], told["further_grids"]) == ("c01-g02", ["c01-g01"])
     number = len(of(staffed, successor))
@@ -179,9 +179,29 @@ def test_a_successor_with_a_grid_of_their_own_looks_after_both_from_the_same_day
     assert len(of(staffed, successor)) == number
 
 
-def test_nobody_takes_over_what_they_could_not_do(staffed: Database) -> None:
-    leaver = employ(staffed, Appointment(roles=(Role.CLERK,), community="c01"))
-    elsewhere = employ(staffed, Appointment(roles=(Role.CLERK,), community="c02"), login="li.si")
+@pytest.mark.parametrize(
+    "post",
+    [
+        Appointment(roles=(Role.INSPECTOR,)),
+        Appointment(roles=(Role.CLERK,), community="c01"),
+        msgspec.structs.replace(WORKER, grid="c01-g02"),
+    ],
+    ids=["district", "community", "grid"],
+)
+def test_a_successor_gets_no_role_or_grid_unasked(staffed: Database, post: Appointment) -> None:
+    leaver, worker = employ(staffed, post), employ(staffed, login="li.si")
+    assert close(staffed, leaver, successor=worker)["code"] == "successor_not_appointed"
+    assert isinstance(sign_in(staffed), AccountView)
+    assert "took_over" not in history(staffed, worker)
+    assert close(staffed, leaver, successor=employ(staffed, post, login="wang.wu"))["state"] == "closed"
+
+
+@pytest.mark.parametrize("is_second_post", [False, True])
+def test_nobody_takes_over_what_they_could_not_do(staffed: Database, *, is_second_post: bool) -> None:
+    here, there = (Appointment(roles=(Role.CLERK,), community=each) for each in ("c01", "c02"))
+    leaver, elsewhere = employ(staffed, here), employ(staffed, there, login="li.si")
+    if is_second_post:
+        change(staffed, elsewhere, appointments=(there, here))
     refused = close(staffed, leaver, successor=elsewhere)
     assert (refused["code"], refused["fields"]) == ("successor_elsewhere", {"place": "c01"})
     assert isinstance(sign_in(staffed), AccountView)
@@ -232,7 +252,7 @@ def test_nobody_can_remove_the_last_operator(staffed: Database) -> None:
 def test_nobody_becomes_an_operator_because_another_has_left(staffed: Database) -> None:
     both = employ(staffed, Appointment(roles=(Role.OPERATOR, Role.INSPECTOR)), login="both")
     successor = employ(staffed)
-    close(staffed, both, successor=successor)
+    close(staffed, both, successor=successor, appoint=True)
     taken = sign_in(staffed)
     assert isinstance(taken, AccountView)
     assert set(taken.roles) == {"grid_worker", "inspector"}

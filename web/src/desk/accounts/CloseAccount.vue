@@ -1,32 +1,63 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import { url } from '../../api/routes'
-import type { StaffAccount } from '../../api/types'
+import type { AppointmentGiven, StaffAccount } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
+import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
+import { localDay } from '../../time/calendar'
 import { t } from '../words'
-import { workplaceName, formatRoles, staff } from './staff'
+import { workplaceName, formatPeriod, formatRoles, staff } from './staff'
 
-/** Closes an account and hands its work to a successor. */
+/** Closes an account and hands its work to a successor, who gets a role or a place only by a tick that names it. */
 const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ done: [] }>()
 
-const form = useForm({ draft: false, initial: { successor: '' } })
+const form = useForm({ draft: false, initial: { successor: '', appoint: false } })
 const { values } = form
 
-/** Those who already work at the same place come first. */
+/** Return the leaver's appointments that a colleague lacks, as `take_over` in registry does. */
+function listLacking(colleague: StaffAccount): AppointmentGiven[] {
+  const today = localDay()
+  const covers = (own: AppointmentGiven, left: AppointmentGiven) =>
+    left.roles.every(role => own.roles.includes(role)) &&
+    (['community', 'grid', 'department'] as const).every(place => (own[place] ?? '') === (left[place] ?? '')) &&
+    [today, left.first_day ?? today].some(day => (own.first_day ?? '') <= day) &&
+    (!own.last_day || (!!left.last_day && own.last_day >= left.last_day))
+  return (props.account.appointments as AppointmentGiven[])
+    .map(each => ({ ...each, roles: each.roles.filter(role => role !== 'operator' && role !== 'resident') }))
+    .filter(each => each.roles.length && (each.last_day ?? today) >= today)
+    .filter(each => !(colleague.appointments as AppointmentGiven[]).some(own => covers(own, each)))
+}
+
+/** Those who need no appointment come first, then those who work at the same place. */
 const possibleSuccessors = computed(() => {
   const active = (staff.value ?? []).filter(
     colleague => colleague.state !== 'closed' && colleague.account_id !== props.account.account_id,
   )
   const worksElsewhere = (colleague: StaffAccount) =>
     colleague.community !== props.account.community || colleague.department !== props.account.department
-  return active.sort((a, b) => Number(worksElsewhere(a)) - Number(worksElsewhere(b)))
+  const rank = (colleague: StaffAccount) => (listLacking(colleague).length ? 1 + Number(worksElsewhere(colleague)) : 0)
+  return active.sort((a, b) => rank(a) - rank(b))
 })
 
+const appointLabel = computed(() => {
+  const chosen = possibleSuccessors.value.find(each => each.account_id === values.successor)
+  const posts = (chosen ? listLacking(chosen) : []).map(each =>
+    [formatRoles(each.roles), workplaceName(each) || t.district, each.last_day && formatPeriod(each)]
+      .filter(Boolean)
+      .join(' · '),
+  )
+  return chosen && posts.length ? t.appointSuccessor(chosen.display_name, posts) : ''
+})
+watch(
+  () => values.successor,
+  () => (values.appoint = false),
+)
+
 async function closeAccount() {
-  const body = values.successor === 'nobody' ? { unattended: true } : { successor: values.successor }
+  const body = values.successor === 'nobody' ? { unattended: true } : { ...values }
   await form.post(url('/accounts/{account_id}/close', props.account), body)
   emit('done')
 }
@@ -44,5 +75,13 @@ async function closeAccount() {
         }}
       </option>
     </SelectField>
+    <CheckboxField
+      v-if="appointLabel"
+      v-model="values.appoint"
+      name="appoint"
+      :label="appointLabel"
+      :hint="t.appointSuccessorHow"
+      required
+    />
   </AppForm>
 </template>
