@@ -11,7 +11,7 @@ from contracts.limits import Code, described, limited
 from contracts.registry.events import ReorganisationInForce
 from contracts.registry.views.committees import Officer, SupervisoryCommittee
 from contracts.registry.views.community import CommunityFigure, PremisesUse
-from contracts.vocabulary import Name
+from contracts.vocabulary import Name, Role
 
 _Name = Annotated[str, limited(minLength=1, maxLength=120)]
 _MANY = limited(maxItems=500)
@@ -178,7 +178,7 @@ class Effects(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class StaffChange(msgspec.Struct, frozen=True, kw_only=True):
-    """The community or department of a member of staff before and after."""
+    """The community or department of a member of staff before and after, and what they are given."""
 
     account_id: UUID
     name: str
@@ -186,6 +186,8 @@ class StaffChange(msgspec.Struct, frozen=True, kw_only=True):
     before: str
     after: str
     secretary: bool
+    new_roles: tuple[Role, ...] = ()
+    new_grids: tuple[Name, ...] = ()
 
 
 class ElectionRecord(msgspec.Struct, frozen=True, kw_only=True):

@@ -96,20 +96,31 @@ class Outcome:
         }
 
     def list_staff_changes(self) -> tuple[StaffChange, ...]:
-        """Return the staff who change unit or become secretary."""
+        """Return the staff who change unit, become secretary, or get a role or a grid."""
         on, secretaries = self.tree.on, self.list_new_secretaries().values()
         changes = (
             StaffChange(
                 account_id=key,
                 name=each.display_name,
-                grid=each.as_of(on).grid,
-                before=find_unit(self.district.staff[key], on) or "",
-                after=find_unit(each, on) or "",
+                grid=new.grid,
+                before=find_unit(old, on) or "",
+                after=find_unit(new, on) or "",
                 secretary=key in secretaries,
+                new_roles=tuple(role for role in new.roles if role not in old.roles),
+                new_grids=tuple(
+                    self.tree.after[grid].name
+                    for grid in (new.grid, *new.further_grids)
+                    if grid and grid in self.tree.after and grid not in (old.grid, *old.further_grids)
+                ),
             )
             for key, each in self.staff.items()
+            for old, new in [(self.district.staff[key].as_of(on), each.as_of(on))]
         )
-        moving = (each for each in changes if each.before != each.after or each.secretary)
+        moving = (
+            each
+            for each in changes
+            if each.before != each.after or each.secretary or each.new_roles or each.new_grids
+        )
         return tuple(
             sorted(moving, key=lambda each: (each.after, not each.secretary, each.grid or "", each.name))
         )

@@ -258,6 +258,16 @@ def test_a_visit_goes_with_its_household_into_a_divided_grid(town):
     assert "老人独居" not in repr(town.ask(GetRound(), "worker-east-1"))
 
 
+def test_a_plan_names_every_role_and_grid_that_it_gives(town):
+    key = town.draft(plan(ended={"east": "west", "north-1": "west-1"}))
+    given = {
+        each.name: (each.new_roles, [one.zh for one in each.new_grids])
+        for each in town.file(key).staff
+        if each.new_roles or each.new_grids
+    }
+    assert given == {"committee-east": (("clerk",), []), "worker-north-1": ((), ["west-1"])}
+
+
 def test_staff_and_rooms_go_where_the_plan_says_and_come_back(town):
     rooms = (PremisesMove(listing_id=town.rooms("east"), community="north", use=PremisesUse.ACTIVITY),)
     staff = (

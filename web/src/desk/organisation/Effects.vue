@@ -7,6 +7,7 @@ import { t as careWords } from '../../care/words'
 import Tag from '../../ui/Tag.vue'
 import { localized } from '../../words/words'
 import { formatYuan } from '../money'
+import { t as deskWords } from '../words'
 import { formatSquareMetres } from './format'
 import { t } from './words'
 
@@ -56,6 +57,10 @@ const affectedCounts = computed(() => [
   file.staff.length,
   effects.premises.length,
 ])
+const listNewPosts = ({ new_roles = [], new_grids = [] }: ReorganisationFile['staff'][number]): string[] => [
+  ...new_roles.map(role => deskWords.roles[role] ?? role),
+  ...new_grids.map(name => localized(name)),
+]
 const formatMove = (before: string | null, after: string | null): string =>
   `${before ? nameOf(before) : t.isNew} → ${after ? nameOf(after) : t.ends}`
 </script>
@@ -124,13 +129,14 @@ const formatMove = (before: string | null, after: string | null): string =>
         </li>
       </ul>
     </details>
-    <details class="fold">
+    <details class="fold" :open="file.staff.some(each => listNewPosts(each).length)">
       <summary>{{ t.staff }} · {{ file.staff.length }}</summary>
       <ul class="rows">
         <li v-for="person in file.staff" :key="person.account_id" class="wrap apart">
           <span>
             {{ person.name }}
             <Tag v-if="person.secretary" tone="good">{{ t.secretary }}</Tag>
+            <Tag v-for="post in listNewPosts(person)" :key="post" tone="wait">{{ t.newPost(post) }}</Tag>
           </span>
           <span class="soft">{{ formatMove(person.before, person.after) }}</span>
         </li>

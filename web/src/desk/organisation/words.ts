@@ -101,6 +101,7 @@ const zh = {
   touched: ['未办结案件', '未办结工单', '调动人员', '划转用房'],
   grids: '网格和楼栋',
   staff: '人员',
+  newPost: (post: string): string => `新任职：${post}`,
   premises: '用房',
   underWay: '进行中的议事，由接收社区办完',
   kinds: {
@@ -339,6 +340,7 @@ const en: typeof zh = {
   touched: ['Open cases', 'Open orders', 'Staff who move', 'Rooms that change'],
   grids: 'Grids and buildings',
   staff: 'Staff',
+  newPost: post => `Appointed: ${post}`,
   premises: 'Rooms',
   underWay: 'Decisions under way, which the heir finishes',
   kinds: {
