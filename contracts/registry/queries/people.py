@@ -72,11 +72,11 @@ class ListPersons(RegistryQuery[PersonPage]):
     limit: PageSize = 20
 
 
-class FindPersons(RegistryQuery[PersonPage]):
+class FindPersons(RegistryWritingQuery[PersonPage]):
     """Search your community by name, phone or identity number; returns up to fifty persons, masked.
 
     Part of a name is enough. Persons who have left or died are included, unless `address` names a part of
-    the address where they must live now.
+    the address where they must live now. A clerk gets full names, which is logged.
     """
 
     method: ClassVar[str] = "find_persons"

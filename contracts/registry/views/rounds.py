@@ -163,7 +163,7 @@ class Doorsteps(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Dweller(msgspec.Struct, frozen=True, kw_only=True):
-    """A resident with a masked name. In a ledger, `relation` is their relation to the head of household."""
+    """A resident, whose name is masked except in one household's ledger. Only a ledger has `relation`."""
 
     person_id: UUID
     name: str

@@ -47,14 +47,7 @@ from gateway.auth.access import only
 from gateway.http.errors import wants_chinese
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
-from gateway.schemas.bodies import (
-    HomeSearch,
-    PersonSearch,
-    PersonsToName,
-    PhoneNumber,
-    Reveal,
-    RollToName,
-)
+from gateway.schemas.bodies import HomeSearch, PersonSearch, PersonsToName, PhoneNumber, Reveal, RollToName
 from gateway.schemas.fields import Nothing
 
 routes = Routes("people", "People and property units.")
@@ -229,7 +222,8 @@ def find_persons(body: dict[str, Any]) -> Response:
     """Find up to fifty persons of your community by name, phone or identity number. Results are masked.
 
     Send one of the three; a part of the name is enough. Persons who have left or died are included.
-    With `address`, such as `11号楼`, only those who live there now are found.
+    With `address`, such as `11号楼`, only those who live there now are found. A clerk gets full names, and
+    each person found is logged once a day.
     """
     return answer(send_query(FindPersons(**body)))
 

@@ -133,16 +133,16 @@ def list_doorsteps(database: Database, principal: Principal, _query: ListDoorste
 
 
 def get_ledger(database: Database, principal: Principal, query: GetHomeLedger) -> HomeLedger:
-    """Return the residents of a household. Raises: Forbidden, NotFound."""
+    """Return a household's residents with full names, which is logged. Raises: Forbidden, NotFound."""
     require_carer(principal)
     with database.reading() as connection:
         home = repository.find_home(connection, query.household)
         if home is None or not find_carer(principal, community=home.community, grid=home.grid):
             raise NotFound
         found = residents.list_by_household(
-            connection, [query.household], today=to_local_day(cell_now(connection))
+            connection, [query.household], today=to_local_day(cell_now(connection)), with_names=True
         )
-    residents.log_access(database, principal, [home.household])
+    residents.log_access(database, principal, [home.household], fields=("name",))
     return HomeLedger(items=found.get(query.household, ()))
 
 

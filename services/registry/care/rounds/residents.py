@@ -9,9 +9,7 @@ from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
-from chassis.data.sql import (
-    equals_any,
-)
+from chassis.data.sql import equals_any
 from chassis.principal import Principal
 from contracts.registry.views.people import Relation
 from contracts.registry.views.rounds import Dweller
@@ -48,13 +46,13 @@ def find_person_home(connection: Connection, person_id: UUID | None) -> Home | N
 
 
 def list_by_household(
-    connection: Connection, households: list[str], *, today: date
+    connection: Connection, households: list[str], *, today: date, with_names: bool = False
 ) -> dict[str, tuple[Dweller, ...]]:
     """Return the residents by household, oldest first; empty households are left out."""
     query = _LIVING.where(equals_any(_residence.household, households))
     rows = {row.person_id: row for row in connection.execute(query)}
     found: dict[str, tuple[Dweller, ...]] = {}
-    for each in list_dwellers(connection, rows, today=today):
+    for each in list_dwellers(connection, rows, today=today, with_names=with_names):
         _, household, relation = rows[each.person_id]
         found[household] = (*found.get(household, ()), replace(each, relation=Relation(relation)))
     return found
@@ -65,10 +63,12 @@ def has_lived_in(connection: Connection, person_id: UUID, household: str | None)
     return bool(connection.scalar(_HAS_LIVED, {"person_id": person_id, "household": household}))
 
 
-def list_dwellers(connection: Connection, person_ids: Iterable[UUID], *, today: date) -> tuple[Dweller, ...]:
-    """Return those of these persons who are alive, with masked names, oldest first."""
+def list_dwellers(
+    connection: Connection, person_ids: Iterable[UUID], *, today: date, with_names: bool = False
+) -> tuple[Dweller, ...]:
+    """Return those of these persons who are alive, oldest first; names are masked unless asked for."""
     found = sorted(PersonStore.find(connection, person_ids).values(), key=lambda each: each.birthday)
-    return tuple(_build_masked_view(each, today) for each in found if each.died_on is None)
+    return tuple(_build_view(each, today, with_name=with_names) for each in found if each.died_on is None)
 
 
 def load_speakers(
@@ -76,12 +76,13 @@ def load_speakers(
 ) -> dict[UUID | None, Dweller]:
     """Return the residents named in diary entries by id, with masked names, even if they have died."""
     found = PersonStore.find(connection, {each for each in person_ids if each is not None})
-    return {person_id: _build_masked_view(each, today) for person_id, each in found.items()}
+    return {person_id: _build_view(each, today) for person_id, each in found.items()}
 
 
-def _build_masked_view(person: Person, today: date) -> Dweller:
+def _build_view(person: Person, today: date, *, with_name: bool = False) -> Dweller:
     age = compute_age(person.birthday, person.died_on or today)
-    return Dweller(person_id=person.person_id, name=masking.mask_name(person.name), age=age)
+    name = person.name if with_name else masking.mask_name(person.name)
+    return Dweller(person_id=person.person_id, name=name, age=age)
 
 
 def compute_age(born: date, today: date) -> int:

@@ -80,7 +80,7 @@ def search_register(database: Database, context: Context, query: SearchRegister)
         ids = (*matches.best, *matches.others)
         rows = list(islice(_load_within_reach(connection, reach, ids), limit + 1))
         residents = _build_residents(connection, reach, rows[:limit], text, today=to_local_day(uow.now))
-        _log_lookup(connection, uow.principal, residents)
+        log_lookup(connection, uow.principal, [each.person_id for each in residents])
     has_namesakes = reach.is_clerk and min(len(rows), len(matches.best)) > limit
     sizes = {SearchGroup.RESIDENTS: len(rows), SearchGroup.HOMES: len(homes)}
     return RegisterMatches(
@@ -187,10 +187,10 @@ def _compute_age(born: date, today: date) -> int | None:
     return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
 
 
-def _log_lookup(connection: Connection, principal: Principal, residents: tuple[FoundResident, ...]) -> None:
+def log_lookup(connection: Connection, principal: Principal, person_ids: list[UUID]) -> None:
     """Log each resident once a day for each searcher, so that typing does not flood the log."""
-    if residents:
-        params = {"ids": [each.person_id for each in residents], "by": principal.subject, "reason": REASON}
+    if person_ids:
+        params = {"ids": person_ids, "by": principal.subject, "reason": REASON}
         metrics.REVEALS.inc(len(connection.execute(_LOG, params).all()))
 
 

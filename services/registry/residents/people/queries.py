@@ -242,12 +242,12 @@ def _parse_cursor(cursor: str) -> tuple[str, UUID]:
         raise MalformedCursor from error
 
 
-def build_person_view(row: Any) -> PersonView:
-    """Convert a row to a person's masked view."""
+def build_person_view(row: Any, *, with_name: bool = False) -> PersonView:
+    """Convert a row to a person's masked view. Whoever asks for the full name must log that."""
     found = decrypt_person(row, get_person_settings().vault)
     return PersonView(
         person_id=found.person_id,
-        name=masking.mask_name(found.name),
+        name=found.name if with_name else masking.mask_name(found.name),
         born_in=found.birthday.year,
         id_number=masking.mask_id_number(found.id_number),
         phone=masking.mask_phone(found.phone),

@@ -16,11 +16,13 @@ from chassis.tables.errors import Unreadable
 from chassis.tables.values import normalise_phone
 from contracts.registry.queries.people import FindPersons
 from contracts.registry.views.people import PersonPage
+from contracts.vocabulary import Role
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import require_managed_community
 from services.registry.residents.people.documents import normalise_number
 from services.registry.residents.people.homes import find_households
+from services.registry.residents.people.lookup import log_lookup
 from services.registry.residents.people.matches import MIN_NAME_LENGTH, find_by_name_and_number
 from services.registry.residents.people.queries import build_person_view
 from services.registry.residents.people.settings import get_person_settings
@@ -29,8 +31,11 @@ MAX_RESULTS = 50
 
 
 def find_persons(database: Database, principal: Principal, query: FindPersons) -> PersonPage:
-    """Return the persons who match a name, a phone or an identity number. Raises: Forbidden, Invalid."""
-    community = require_managed_community(principal)
+    """Return the persons who match a name, a phone or an identity number; a clerk gets their names, logged.
+
+    Raises: Forbidden, Invalid.
+    """
+    community, is_clerk = require_managed_community(principal), principal.has(Role.CLERK)
     terms = {name: text for name in ("name", "phone", "id_number") if (text := getattr(query, name))}
     if len(terms) != 1:
         raise Invalid("a name, a phone or an identity number", field="name")
@@ -48,8 +53,11 @@ def find_persons(database: Database, principal: Principal, query: FindPersons) -
         rows = [
             reads.find_person(connection, each) for each in _filter_by_community(connection, found, community)
         ]
-        people = [build_person_view(row) for row in rows if row is not None]
+        people = [build_person_view(row, with_name=is_clerk) for row in rows if row is not None]
         places = PlaceStore.find(connection, {each.household for each in people if each.household})
+    if is_clerk:
+        with database.engine.begin() as connection:
+            log_lookup(connection, principal, [each.person_id for each in people])
     names = {code: each.value.name for code, each in places.items()}
     items = tuple(replace(each, home=names.get(each.household or "", UNSET)) for each in people)
     return PersonPage(items=items, next_cursor=None)

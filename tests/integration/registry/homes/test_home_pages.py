@@ -16,11 +16,13 @@ from contracts.registry.commands.facts import CorrectPersonFacts, SetVacancy
 from contracts.registry.commands.rounds import WithdrawEntry, WriteEntryOfCase
 from contracts.registry.queries.homes import GetHomeDetails, ListHomeHistory
 from contracts.registry.queries.privacy import GetOwnRecord
+from contracts.registry.queries.rounds import GetHomeLedger
 from contracts.registry.views.canvasses import CanvassResult, CanvassSubject
 from contracts.registry.views.homes import HomeDetails
 from contracts.registry.views.people import Relation
 from contracts.registry.views.rounds import Met
 from contracts.vocabulary import Role
+from services.registry.care.rounds.queries import get_ledger
 from services.registry.homes.details import get_details
 from services.registry.homes.history import list_history
 from services.registry.privacy.deletion import delete_person
@@ -97,6 +99,7 @@ def test_a_carer_sees_names_and_needs_but_no_numbers(estate: Database, her: UUID
     assert [(each.name, each.needs) for each in found.members] == [(NAME, ("limited_mobility",))]
     assert not any(each in str(found) for each in (PHONE, NUMBER))
     assert details(estate, by, person_id=her).members == found.members
+    assert [each.name for each in get_ledger(estate, by, GetHomeLedger(household=HOME)).items] == [NAME]
 
 
 @pytest.mark.usefixtures("her")

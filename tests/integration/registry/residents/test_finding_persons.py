@@ -10,6 +10,7 @@ from contracts.registry.queries.people import FindPersons
 from services.registry.residents.people.search import find_persons
 from tests.integration.registry.residents.test_people import (
     CLERK,
+    COMMITTEE,
     DISPATCHER,
     FOREIGNER,
     HOME,
@@ -20,6 +21,7 @@ from tests.integration.registry.residents.test_people import (
     flower,
     refused,
 )
+from tests.support.messages import rows
 from tests.unit.registry.neighbours import correcting, registering
 
 
@@ -34,8 +36,18 @@ def test_a_person_is_found_by_name_phone_or_identity_number_as_people_write_them
     assert found(estate, phone=f"+86 {PHONE[:3]}-{PHONE[3:]}") == [person_id]
     assert found(estate, id_number=f" {NUMBER[:6]} {NUMBER[6:].lower()}") == [person_id]
     (shown,) = find_persons(estate, CLERK, FindPersons(name=NAME)).items
-    assert (shown.name, shown.phone) == ("欧*", "199****5678")
+    assert (shown.name, shown.phone) == (NAME, "199****5678")
     assert shown.home
+
+
+@pytest.mark.parametrize(("by", "name", "looks"), [(CLERK, NAME, 1), (COMMITTEE, "欧*", 0)])
+def test_only_a_clerk_gets_full_names_which_is_logged_once(
+    estate: Database, by: Principal, name: str, looks: int
+) -> None:
+    flower(estate)
+    for _ in range(2):
+        assert [each.name for each in find_persons(estate, by, FindPersons(name="小花")).items] == [name]
+    assert rows(estate, "SELECT revealed_to FROM reveal") == [(by.subject,)] * looks
 
 
 def test_who_has_died_is_found_and_can_be_put_right(estate: Database) -> None:

@@ -1,10 +1,11 @@
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
+import type { PersonView } from '../../api/types'
 import { findBuilding } from '../../place/buildingOfHome'
 import { nameOf } from '../../words/words'
 import { isAddress, splitNameAndAddress } from './query'
 
-/** A search result. The name is masked until it has been revealed for publication. */
+/** A search result. Only a clerk gets the full name at once. */
 export interface Resident {
   /** The person's id. */
   account: string
@@ -22,15 +23,19 @@ const MAX_RESULTS = 50
 /** An address that fits more flats than this has to be narrowed. */
 const MAX_FLATS = 5
 
-async function findByName(query: string) {
+type Found = { items: Pick<PersonView, 'person_id' | 'name' | 'household' | 'born_in'>[]; hasMore: boolean }
+
+async function findByName(query: string): Promise<Found> {
   const { items } = await api.post('/people/search', splitNameAndAddress(query))
   return { items, hasMore: items.length >= MAX_RESULTS }
 }
 
-async function findByFlat(address: string) {
+async function findByFlat(address: string): Promise<Found> {
   const flats = (await api.post('/homes/search', { address })).items.filter(({ tier }) => tier === 'household')
-  const pages = await Promise.all(flats.slice(0, MAX_FLATS).map(({ code }) => api.get(url('/people', { place: code }))))
-  return { items: pages.flatMap(page => page.items), hasMore: flats.length > MAX_FLATS }
+  const homes = await Promise.all(
+    flats.slice(0, MAX_FLATS).map(({ code }) => api.get(url('/homes/details', { place: code }))),
+  )
+  return { items: homes.flatMap(home => home.members ?? []), hasMore: flats.length > MAX_FLATS }
 }
 
 /** Find residents by flat, or by name, optionally followed by a building or flat. */

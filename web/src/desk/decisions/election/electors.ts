@@ -11,7 +11,7 @@ export async function isOnRoll(rollId: string, { household: place, name }: Resid
   const entries = await api.get(
     url('/rolls/{roll_id}/entries', { roll_id: rollId }, { place, limit: MAX_ENTRIES_PER_HOME }),
   )
-  return entries.items.some(({ electors }) => electors.includes(name))
+  return entries.items.some(({ electors }) => electors.includes(`${[...name][0]}*`))
 }
 
 /** Return the elector with their full name. The access and its reason are logged, and visible to the elector. */
