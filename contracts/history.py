@@ -77,11 +77,15 @@ class HistoryEntry(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True
 
 
 class HistoryResident(msgspec.Struct, frozen=True, kw_only=True):
-    """A person whose matters are listed, and their home; None if they have died or left."""
+    """A person whose matters are listed, and their home; None if they have died or left.
+
+    `open_only` marks a member of a household who has died: its page has only their open matters.
+    """
 
     person_id: UUID
     household: str | None = None
     former_households: tuple[str, ...] = ()
+    open_only: bool = False
 
 
 class HistorySubject(msgspec.Struct, frozen=True, kw_only=True):
@@ -146,7 +150,8 @@ class History(msgspec.Struct, frozen=True, kw_only=True):
 
     An entry is in one of the two. `open` is filled on the first page only, whatever `kind` was asked for.
     `missing` names the services that did not answer: `intake` has reports and applications, and
-    `governance` decisions. `names` has the names of the entries' departments and households by code.
+    `governance` decisions. `names` has the names of the entries' departments and households by code, and
+    by id those of the members who have died.
     """
 
     open: tuple[HistoryEntry, ...]

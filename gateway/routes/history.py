@@ -70,7 +70,8 @@ def history(query: dict[str, Any]) -> Response:
     Send either `place` or `person_id`. Persons are given by id; `GET /homes/details` has their names. To mark
     a building's doors, group `open` by `household`. Only the service centre gets reports and applications.
     Confidential reports, complaints, petitions and disputes are never listed. A household's history begins
-    when its present members moved in, and a person's matters move with them.
+    when its present members moved in, and a person's matters move with them. It also has the open matters of
+    members who have died.
     """
     asked = _Parameters(**query)
     last = _CURSORS.decode(asked.cursor)
@@ -91,7 +92,7 @@ def history(query: dict[str, Any]) -> Response:
             items=tuple(items),
             next_cursor=further,
             missing=tuple(missing),
-            names=_collect_names(found, home.addresses),
+            names=_collect_names(found, home.names),
         )
     )
 
@@ -105,9 +106,12 @@ def _list_other_queries(subject: HistorySubject, wanted: HistoryRange) -> list[Q
     return queries
 
 
-def _collect_names(found: HistoryPart, addresses: dict[str, Name]) -> dict[str, Name]:
+def _collect_names(found: HistoryPart, known: dict[str, Name]) -> dict[str, Name]:
     departments = app_services().names.get() or {}
     codes = {
-        code for each in (*found.open, *found.items) for code in (each.department, each.household) if code
+        str(code)
+        for each in (*found.open, *found.items)
+        for code in (each.department, each.household, each.person_id)
+        if code
     }
-    return {code: name for code in sorted(codes) if (name := addresses.get(code) or departments.get(code))}
+    return {code: name for code in sorted(codes) if (name := known.get(code) or departments.get(code))}

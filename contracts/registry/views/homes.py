@@ -90,8 +90,8 @@ class HomeDetails(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HomeHistory(msgspec.Struct, frozen=True, kw_only=True):
-    """Registry's part of a history, the subject to ask other services about, and its households' names."""
+    """Registry's part of a history, the subject to ask other services about, and `History.names`."""
 
     subject: HistorySubject
     part: HistoryPart
-    addresses: dict[str, Name]
+    names: dict[str, Name]

@@ -9,10 +9,10 @@ from msgspec.structs import replace
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import Query
+from chassis.data.sql import Condition, Query
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.history import MAX_OPEN_ENTRIES, HistoryEntry, HistoryKind, HistoryPart
+from contracts.history import MAX_OPEN_ENTRIES, HistoryEntry, HistoryKind, HistoryPart, HistorySubject
 from contracts.intake.history_queries import ListCaseHistory
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import Procedure
@@ -60,17 +60,23 @@ def list_case_history(database: Database, principal: Principal, query: ListCaseH
 
 def _select_cases(query: ListCaseHistory, communities: tuple[str, ...]) -> list[Query]:
     """Select the page of the timeline and, for the first page, the open cases."""
-    listed = {
-        HistoryKind.APPLICATION: is_listed_application(query.subject),
-        HistoryKind.REPORT: is_listed_report(query.subject, communities),
-    }
+
+    def list_conditions(subject: HistorySubject) -> dict[HistoryKind, Condition]:
+        return {
+            HistoryKind.APPLICATION: is_listed_application(subject),
+            HistoryKind.REPORT: is_listed_report(subject, communities),
+        }
+
+    living = tuple(each for each in query.subject.residents if not each.open_only)
+    listed = list_conditions(replace(query.subject, residents=living))
     newest, wanted = CaseStore.select().order_by(c.reported_at.desc(), c.case_id.desc()), query.range
     past = newest.where(~IS_OPEN).limit(wanted.limit)
     if wanted.before is not None:
         past = past.where(sa.tuple_(c.reported_at, c.case_id) < (wanted.before.at, wanted.before.id))
     queries = [past.where(condition) for kind, condition in listed.items() if wanted.includes(kind)]
     if wanted.before is None:
-        queries += [newest.where(IS_OPEN, condition).limit(MAX_OPEN_ENTRIES) for condition in listed.values()]
+        running = newest.where(IS_OPEN).limit(MAX_OPEN_ENTRIES)
+        queries += [running.where(condition) for condition in list_conditions(query.subject).values()]
     return queries
 
 

@@ -4,6 +4,7 @@ from collections import defaultdict
 from uuid import UUID
 
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
@@ -12,7 +13,7 @@ from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import NotFound
-from contracts.history import HistoryPart, HistoryRange, HistoryResident, HistorySubject
+from contracts.history import HistoryEntry, HistoryPart, HistoryRange, HistoryResident, HistorySubject
 from contracts.registry.events import Tier
 from contracts.registry.queries.homes import ListHomeHistory
 from contracts.registry.views.homes import HomeHistory
@@ -20,8 +21,15 @@ from contracts.vocabulary import Name
 from services.registry.care.rounds.authority import require_carer
 from services.registry.history_scope import HistoryScope
 from services.registry.homes.looks import log_look
-from services.registry.homes.subject import Subject, find_arrivals, find_household_starts, load_subject
+from services.registry.homes.subject import (
+    Subject,
+    find_arrivals,
+    find_dead_members,
+    find_household_starts,
+    load_subject,
+)
 from services.registry.hooks import LIST_HISTORY
+from services.registry.residents.people.repository import PersonStore
 
 _FORMER_HOMES = sa.text(
     "SELECT DISTINCT person_id, household FROM residence WHERE person_id = ANY(:persons) ORDER BY household"
@@ -36,9 +44,16 @@ def list_history(database: Database, principal: Principal, query: ListHomeHistor
         if not subject.is_carer:
             raise NotFound
         scope = build_scope(connection, principal, subject, person_id=query.person_id, wanted=query.range)
-        entries = [entry for each in LIST_HISTORY.collect() for entry in each(connection, scope)]
-        residents = _list_residents(connection, scope)
-    log_look(database, principal, scope.persons, is_building=subject.building is not None)
+        entries, residents = _list_entries(connection, scope), _list_residents(connection, scope)
+        names = {each.code: Name(zh=each.name_zh, en=each.name_en) for each in subject.households}
+        is_household = query.person_id is None and subject.building is None
+        if dead := find_dead_members(subject.stays) if is_household else set():
+            of_dead = replace(scope, persons=dict.fromkeys(dead), arrivals={}, households={})
+            entries += [each for each in _list_entries(connection, of_dead) if each.is_open]
+            residents += tuple(replace(each, open_only=True) for each in _list_residents(connection, of_dead))
+            for key, each in PersonStore.find(connection, dead).items():
+                names[str(key)] = Name(zh=f"{each.name}（已故）", en=f"{each.name} (deceased)")
+    log_look(database, principal, [*scope.persons, *dead], is_building=subject.building is not None)
     doorways = (each for each in subject.parts if each.tier == Tier.DOORWAY)
     places = (*(each.code for each in subject.path), *(each.code for each in doorways))
     return HomeHistory(
@@ -49,7 +64,7 @@ def list_history(database: Database, principal: Principal, query: ListHomeHistor
             places=places if subject.building else (),
         ),
         part=HistoryPart.of(entries, query.range),
-        addresses={each.code: Name(zh=each.name_zh, en=each.name_en) for each in subject.households},
+        names=names,
     )
 
 
@@ -79,6 +94,10 @@ def build_scope(
         range=wanted,
         today=to_local_day(cell_now(connection)),
     )
+
+
+def _list_entries(connection: Connection, scope: HistoryScope) -> list[HistoryEntry]:
+    return [entry for each in LIST_HISTORY.collect() for entry in each(connection, scope)]
 
 
 def _list_residents(connection: Connection, scope: HistoryScope) -> tuple[HistoryResident, ...]:

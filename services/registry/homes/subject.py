@@ -32,7 +32,7 @@ SELECT code, parent, tier, name_zh, name_en FROM (
 """)
 _STAYS = sa.text("""
 SELECT person_id, household, relation = 'head' AS is_head, valid_from AS since, valid_to AS until,
-       died_on IS NOT NULL AS has_died
+       died_on IS NOT NULL AS has_died, (died_on <= coalesce(valid_to, died_on)) IS TRUE AS died_here
 FROM residence JOIN person USING (person_id) WHERE household = ANY(:households)
 """)
 
@@ -56,6 +56,7 @@ class Stay(NamedTuple):
     since: date
     until: date | None
     has_died: bool
+    died_here: bool
 
     @property
     def is_present(self) -> bool:
@@ -142,6 +143,12 @@ def find_arrivals(stays: Sequence[Stay]) -> dict[UUID, date]:
     return {
         each.person_id: each.since for each in latest_first if (each.person_id, each.household) in present
     }
+
+
+def find_dead_members(stays: Sequence[Stay]) -> set[UUID]:
+    """Return those who died while they lived in a flat, unless all its present residents came later."""
+    first = min(find_arrivals(stays).values(), default=date.min)
+    return {each.person_id for each in stays if each.died_here and first <= (each.until or date.max)}
 
 
 def find_household_starts(stays: Sequence[Stay]) -> dict[str, date]:

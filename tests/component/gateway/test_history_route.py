@@ -24,7 +24,7 @@ def _parts(cell: Cell) -> None:
     home = HomeHistory(
         subject=HistorySubject(community="c01", residents=(), building="s1", places=("s1",)),
         part=HistoryPart(items=(an_entry(HistoryKind.VISIT, 1), an_entry(HistoryKind.NOTICE, 4))),
-        addresses={"h101": HOME, "h102": HOME},
+        names={"h101": HOME, "h102": HOME},
     )
     cases = HistoryPart(
         open=(an_entry(HistoryKind.APPLICATION, 9, is_open=True),), items=(an_entry(HistoryKind.REPORT, 2),)

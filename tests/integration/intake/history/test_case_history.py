@@ -172,6 +172,12 @@ def test_her_new_community_sees_the_progress_of_an_application_but_no_report(int
     assert (entry.kind, entry.case_id, entry.missing_papers) == (HistoryKind.APPLICATION, None, ())
 
 
+def test_a_household_keeps_only_the_open_cases_of_a_member_who_has_died(intake: Intake) -> None:
+    _, application = closed(intake), take(intake)
+    dead = HistoryResident(person_id=HER, former_households=("h101",), open_only=True)
+    assert listed(intake, replace(PERSON, residents=(dead,))) == {application.case_id}
+
+
 def test_the_timeline_has_closed_cases_page_by_page(intake: Intake) -> None:
     first, second, _ = closed(intake), closed(intake), reported(intake)
     page = read(intake, limit=1)

@@ -57,7 +57,7 @@ from tests.integration.registry.residents.test_people import (
     somebody,
 )
 from tests.support.messages import rows
-from tests.unit.registry.neighbours import moving, registering
+from tests.unit.registry.neighbours import correcting, moving, registering
 
 __all__ = ["town"]
 NEXT_GRID, NOTICE = "c02-g02-s11-d1-h101", "明天上午停水，请提前存水。"
@@ -243,6 +243,19 @@ def test_somebody_who_has_died_keeps_a_page_for_the_service_centre(estate: Datab
     assert (member.name, member.needs, kinds(estate, person_id=her)) == (NAME, (), {"visit"})
     assert (details(estate).members, history(estate)) == ((), [])
     assert refused(lambda: details(estate, WORKER, person_id=her)) == "not_found"
+
+
+def test_a_dead_members_open_errand_stays_on_the_page_until_others_move_in(
+    estate: Database, her: UUID
+) -> None:
+    fill_history(estate, person_id=her)
+    do(estate, correcting(her, died_on=today(estate) - timedelta(days=2)))
+    found = list_history(estate, CLERK, ListHomeHistory(place=HOME))
+    assert [(each.kind, each.person_id) for each in history(estate)] == [("errand", her)]
+    assert [(each.person_id, each.open_only) for each in found.subject.residents] == [(her, True)]
+    assert found.names[str(her)].zh == f"{NAME}（已故）"
+    do(estate, registering(HOME, since=today(estate)))
+    assert history(estate) == []
 
 
 def test_somebody_who_was_erased_has_no_page(estate: Database, her: UUID) -> None:

@@ -61,7 +61,7 @@ export function describeDue({ due_at, is_late }: HistoryEntry): string {
 export function describeEntry(entry: HistoryEntry, names: History['names'], members: Members = []): string[] {
   const { person_id, by, department, missing_papers: papers, done, total, kind, detail } = entry
   return [
-    members.find(each => each.person_id === person_id)?.name,
+    members.find(each => each.person_id === person_id)?.name ?? localized(names[person_id ?? '']),
     papers?.length ? t.lacks(papers) : localized(names[department ?? '']),
     by,
     total != null && t.progress(done ?? 0, total),
