@@ -13,9 +13,13 @@ from chassis.data.sql import Condition, equals_any, inline, json_at, text_at
 from contracts.categories import Flag
 from contracts.history import HistorySubject
 from contracts.procedures import Procedure
+from services.intake.case.access.conditions import may_read_original
+from services.intake.case.lists.conditions import MAY_BE_FOUND_BY_NAME
 from services.intake.case.model.expressions import IS_PRIVATE, IS_WITHHELD, MEANING, PROCEDURE, has_flag
+from services.intake.case.model.states import By
 from services.intake.case.model.tables import cases
 from services.intake.reference.meanings import has_meaning
+from services.visibility import Visibility
 
 c = cases.c
 # Later words that the centre has not released may turn a report into a complaint.
@@ -25,7 +29,10 @@ _IS_APPLICATION = sa.and_(
     inline(Procedure.APPLICATION) == PROCEDURE,
     sa.or_(text_at(c.proceeding, "application").is_not(None), has_flag(Flag.CATALOGUE)),
 )
-_IS_ORDINARY_REPORT = sa.and_(~IS_PRIVATE, ~_HAS_HELD_WORDS, c.reporter_id.is_not(None))
+# The window knows already who has come to it with what.
+_IS_WINDOW_REPORT = sa.and_(
+    c.reported_by == inline(By.CLERK), inline(Procedure.REPAIR) == PROCEDURE, MAY_BE_FOUND_BY_NAME
+)
 _HAS_PUBLIC_CATEGORY = sa.and_(has_meaning(c.category, MEANING, "meanings"), has_flag(Flag.PUBLISHABLE))
 _HOME_FAULTS = tomllib.loads(Path(__file__).with_name("home_faults.toml").read_text("utf-8"))["categories"]
 # Other categories, such as noise or dogs, may point at a neighbour wherever the report is placed.
@@ -38,11 +45,12 @@ def is_listed_application(subject: HistorySubject) -> Condition:
     return _IS_APPLICATION & (equals_any(c.reporter_id, ids) | equals_any(c.submitter_id, ids))
 
 
-def is_listed_report(subject: HistorySubject, communities: tuple[str, ...]) -> Condition:
-    """Return the condition that a report of these communities is listed. It needs the public `meanings`.
+def is_listed_report(subject: HistorySubject, visibility: Visibility) -> Condition:
+    """Return the condition that a report is listed for a clerk. It needs the public `meanings`.
 
-    A report that is placed at a flat is listed only if that is, or was, its reporter's home. A
-    building has only the reports that are placed at it.
+    Unless the window took it, a report that is placed at a flat is listed only if that is, or was, its
+    reporter's home. A building, whose page is printed for visits, has only the public problems and faults
+    that are placed at it.
     """
     own_homes = [
         f"{each.person_id} {home}"
@@ -55,12 +63,14 @@ def is_listed_report(subject: HistorySubject, communities: tuple[str, ...]) -> C
         if subject.building is None
         else text_at(c.building, "code") == subject.building
     )
+    is_harmless = ~IS_PRIVATE & sa.or_(
+        _HAS_PUBLIC_CATEGORY & (c.household.is_(None) | is_at_own_home),
+        _IS_FAULT_OF_HOME & is_at_own_home,
+    )
     return sa.and_(
-        equals_any(c.community, communities),
+        may_read_original(visibility),
         concerns,
-        _IS_ORDINARY_REPORT,
-        sa.or_(
-            _HAS_PUBLIC_CATEGORY & (c.household.is_(None) | is_at_own_home),
-            _IS_FAULT_OF_HOME & is_at_own_home,
-        ),
+        c.reporter_id.is_not(None),
+        ~_HAS_HELD_WORDS,
+        is_harmless | _IS_WINDOW_REPORT if subject.building is None else is_harmless,
     )

@@ -28,6 +28,7 @@ from services.intake.case.store.repository import CaseStore, WaitStore
 from services.intake.history.conditions import is_listed_application, is_listed_report
 from services.intake.reference.meanings import list_meaning_keys
 from services.intake.reference.public_categories import load_public_meanings
+from services.visibility import Visibility, get_visibility
 
 c = cases.c
 
@@ -39,12 +40,14 @@ def list_case_history(database: Database, principal: Principal, query: ListCaseH
     """
     if not principal.has(Role.CLERK) or query.subject.community != principal.scope.get("community"):
         return HistoryPart()
+    # Other roles of the same account list nothing more.
+    visibility = get_visibility(replace(principal, roles=frozenset({Role.CLERK})))
     with database.reading() as connection:
         params = {"meanings": list_meaning_keys(load_public_meanings(connection))}
         # A case may be closed between two statements.
         found = {
             case.case_id: case
-            for each in _select_cases(query, principal.communities)
+            for each in _select_cases(query, visibility)
             for case in CaseStore.fetch(connection, each, params)
         }
         waits, now = WaitStore.find(connection, list(found)), cell_now(connection)
@@ -58,13 +61,13 @@ def list_case_history(database: Database, principal: Principal, query: ListCaseH
     return HistoryPart.of(entries, query.range)
 
 
-def _select_cases(query: ListCaseHistory, communities: tuple[str, ...]) -> list[Query]:
+def _select_cases(query: ListCaseHistory, visibility: Visibility) -> list[Query]:
     """Select the page of the timeline and, for the first page, the open cases."""
 
     def list_conditions(subject: HistorySubject) -> dict[HistoryKind, Condition]:
         return {
             HistoryKind.APPLICATION: is_listed_application(subject),
-            HistoryKind.REPORT: is_listed_report(subject, communities),
+            HistoryKind.REPORT: is_listed_report(subject, visibility),
         }
 
     living = tuple(each for each in query.subject.residents if not each.open_only)

@@ -100,7 +100,7 @@ _IS_ONLY_UNREAD = sa.and_(
     c.category.is_(None),
     ~c.danger,
 )
-_MAY_BE_FOUND_BY_NAME = sa.or_(
+MAY_BE_FOUND_BY_NAME = sa.or_(
     ~IS_PRIVATE,
     sa.and_(~IS_CONFIDENTIAL, c.audience.is_(None), inline(Procedure.APPLICATION) == PROCEDURE),
     sa.and_(~IS_CONFIDENTIAL, _IS_ONLY_UNREAD),
@@ -264,7 +264,7 @@ def _list_confidentiality_conditions(listing: Listing) -> Iterator[Condition]:
     if filters.confidential is not None:
         yield IS_CONFIDENTIAL if filters.confidential else ~IS_CONFIDENTIAL
     if filters.without_private:
-        yield sa.or_(_MAY_BE_FOUND_BY_NAME, _has_sought_number(filters.sought))
+        yield sa.or_(MAY_BE_FOUND_BY_NAME, _has_sought_number(filters.sought))
 
 
 def _has_sought_number(sought: SearchTerms | None) -> Condition:

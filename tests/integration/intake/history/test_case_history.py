@@ -110,6 +110,26 @@ def test_a_private_matter_or_a_report_against_a_neighbour_is_on_no_page(
     assert listed(intake) == listed(intake, WHOLE_BUILDING) == set()
 
 
+def at_window(intake: Intake, **fields: Any) -> UUID:
+    return report(intake, CLERK, channel="counter", caller=HER, **fields).case_id
+
+
+def test_the_window_finds_what_it_took_and_an_unread_report_only_for_whoever_took_it(intake: Intake) -> None:
+    noise, unread = at_window(intake, category=NOISE, at=UPSTAIRS), at_window(intake, category=None)
+    assert listed(intake) == {noise, unread}
+    assert [each.id for each in read(intake, by=somebody("clerk", community="c01")).open] == [noise]
+    upstairs = replace(PERSON, residents=(HistoryResident(person_id=uuid4(), household="h201"),))
+    assert listed(intake, upstairs) == listed(intake, WHOLE_BUILDING) == set()
+
+
+def test_a_private_matter_is_on_no_page_even_if_the_window_took_it(intake: Intake) -> None:
+    for name in ("dispute", "petition", "complaint", "confidential"):
+        at_window(intake, **UNLISTED[name])
+    for category in (None, NOISE):
+        at_window(intake, category=category, text="我要举报网格员收钱不办事。")
+    assert listed(intake) == set()
+
+
 def test_a_report_leaves_the_page_when_it_becomes_confidential_or_may_accuse_staff(intake: Intake) -> None:
     marked, accusing = reported(intake), reported(intake)
     assert len(listed(intake)) == 2

@@ -4,7 +4,7 @@ const zh = {
   open: '没办完的事',
   count: (n: number): string => `${n}件`,
   noneOpen: '没有可以列出的事。',
-  unlisted: '上报的事只列公共问题和自家报修。纠纷、投诉、信访和保密件，不论有没有，都不列出。',
+  unlisted: '上报的事只列本窗口受理的、公共问题和自家报修。纠纷、投诉、信访和保密件，不论有没有，都不列出。',
   openCases: '到案件表里找',
   casesUnlisted: '案件和申请，不论有没有，都不在这里列出。',
   timeline: '往来记录',
@@ -42,7 +42,7 @@ const en: typeof zh = {
   count: n => `${n}`,
   noneOpen: 'There is nothing to list here.',
   unlisted:
-    'Of reports, only public problems and faults in the reporter’s home are listed. Disputes, complaints, petitions and confidential cases never are.',
+    'Of reports, only those taken at this window, public problems and faults in the reporter’s home are listed. Disputes, complaints, petitions and confidential cases never are.',
   openCases: 'Look in the table of cases',
   casesUnlisted: 'Cases and applications are never listed here.',
   timeline: 'History',
