@@ -221,7 +221,8 @@ const en: typeof zh = {
   successor: 'Successor',
   noSuccessor: 'Nobody for now',
   appointSuccessor: (name, posts) => `Also appoint ${name}: ${posts.join('; ')}`,
-  appointSuccessorHow: 'They can then read and do all that belongs to these posts. If they should not, choose somebody else.',
+  appointSuccessorHow:
+    'They can then read and do all that belongs to these posts. If they should not, choose somebody else.',
 
   sent: (email, until) => `The link to set a password was sent to ${email}. It is valid until ${until}.`,
   handOver: 'Give this slip to the person. The link is shown only once.',
