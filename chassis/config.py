@@ -19,8 +19,9 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     Asia/Shanghai. `due_poll_s` is the polling interval for deadlines on the cell clock; it is below 5 s only
     where a simulation runs days in seconds. Only registry uses `sealing_keys`, `index_key`, the file
     `period_keys` (see `chassis.crypto.sealing`) and `codes_file`, to which demo and test cells write
-    residents' sign-in codes. If `district` is set, signatures use it instead of the code under which the
-    district was named. `host_number` counts from 1 in a cell with several hosts, and is 0 otherwise.
+    residents' sign-in codes. Registry and intake share `staff_key`. If `district` is set, signatures use it
+    instead of the code under which the district was named. `host_number` counts from 1 in a cell with several
+    hosts, and is 0 otherwise.
     """
 
     database_url: str = ""
@@ -37,6 +38,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     sealing_keys: str = ""
     index_key: str = ""
     period_keys: str = ""
+    staff_key: str = ""
     codes_file: str = ""
     working_hours: str = "08:30-12:00,14:00-18:00"
     due_poll_s: float = 5.0

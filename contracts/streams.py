@@ -35,11 +35,12 @@ STREAMS: dict[str, tuple[str, ...]] = {
 
 # Sources whose events are never deleted: a later service has to know every place, department and calendar.
 KEPT_SOURCES = frozenset({"registry"})
-# Except those whose type begins so: they only tell somebody of something.
+# Except those whose type begins so: they only tell somebody of something, or hold encrypted names.
 PASSING_TYPES = (
     "registry.announcement.",
     "registry.committee.",
     "registry.courtyard.",
+    "registry.local_staff.",
     "registry.party.",
     "registry.person.changed.",
     "registry.roll_call.",

@@ -1,8 +1,8 @@
 """Registry's events: mirrored reference data, accounts, rolls, announcements and watches.
 
-Subject and ordering key are a code with a prefix (`place:c01`, `calendar:2026`, `person:` or `deletion:` and
-the id of the person), the id of the account or of the roll, or `reorganisations` for all of these. The names
-are those of places and departments; there is no personal data.
+Subject and ordering key are a code with a prefix (`place:c01`, `staff:c01`, `calendar:2026`, `person:` or
+`deletion:` and the id of the person), the id of the account or of the roll, or `reorganisations` for all of
+these. The names are those of places and departments; there is no readable personal data.
 """
 
 from datetime import date, datetime
@@ -107,6 +107,14 @@ class AccountOpened(msgspec.Struct, frozen=True, kw_only=True):
     grid: str | None = None
     department: str | None = None
     further_grids: tuple[str, ...] = ()
+
+
+class LocalStaffChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """A grid's workers, or a community's clerks and committee, by their encrypted names."""
+
+    type: ClassVar[str] = "registry.local_staff.changed.v1"
+    code: str
+    sealed_names: str
 
 
 class AccountSignedOut(msgspec.Struct, frozen=True, kw_only=True):
@@ -549,6 +557,7 @@ ALL = (
     DepartmentDefined,
     CategoryDefined,
     AccountOpened,
+    LocalStaffChanged,
     AccountSignedOut,
     PersonDeleted,
     PersonChanged,

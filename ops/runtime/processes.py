@@ -35,6 +35,7 @@ _SENDING = "relay"
 WITHOUT_DATABASE = "live"
 _SIGNING = frozenset({"intake", "governance"})
 _KEEPING = "registry"
+_KNOWING_STAFF = frozenset({"registry", "intake"})
 # Variables of the caller that are passed on to every process.
 _PASSED_ON = (*PASSED_ON, "QIAOTOU_DUE_POLL_S")
 
@@ -104,6 +105,8 @@ def build_environment(
         variables |= {"QIAOTOU_PROCESS": str(alike.index(name)), "QIAOTOU_PROCESSES": str(len(alike))}
     if process in _SIGNING:
         variables["QIAOTOU_SIGNING_KEY"] = derive_signing_key(cell)
+    if process in _KNOWING_STAFF:
+        variables["QIAOTOU_STAFF_KEY"] = _derive_staff_key(cell)
     if process == _KEEPING:
         variables |= read_delivery_variables(os.environ) | build_person_key_variables(cell)
         variables["QIAOTOU_CODES_FILE"] = str(cell.run / "codes.jsonl")
@@ -137,6 +140,11 @@ def format_sealing_keys(cell: Cell) -> str:
     """Return every key for personal data of the cell, as `1:<hex>,2:<hex>`."""
     versions = range(1, cell.sealing_version + 1)
     return ",".join(f"{version}:{_derive_key(cell, f'sealing key {version}')}" for version in versions)
+
+
+def _derive_staff_key(cell: Cell) -> str:
+    """Derive it one way from an existing secret, so that every copy of a cell's keys stays complete."""
+    return hashlib.sha256(f"staff key {cell.secret('index key')}".encode()).hexdigest()
 
 
 def _derive_key(cell: Cell, name: str) -> str:

@@ -78,6 +78,7 @@ PUBLIC_NAMES = {
     ("notify.notices.due.v1", "text_zh"),
     ("notify.notices.due.v1", "text_en"),
 }
+ENCRYPTED = {"sealed_names"}
 CROSSING = (*ALL, *department.TO_DEPARTMENT, *department.FROM_DEPARTMENT)
 
 
@@ -113,13 +114,13 @@ def _flat(kind: msgspec.inspect.Type) -> Iterator[msgspec.inspect.Type]:
 
 @pytest.mark.parametrize("message", CROSSING, ids=lambda message: message.type)
 def test_every_string_in_a_message_of_the_bus_is_a_code_or_a_hash(message: type[Payload]) -> None:
-    strings = set(_strings(message)) - CODES - HASHES
+    strings = set(_strings(message)) - CODES - HASHES - ENCRYPTED
     assert {(message.type, name) for name in strings} <= PUBLIC_NAMES
 
 
 def test_the_allow_list_names_nothing_that_is_not_sent() -> None:
     sent = {name for message in CROSSING for name in _strings(message)}
-    assert CODES | HASHES | {name for _, name in PUBLIC_NAMES} == sent
+    assert CODES | HASHES | ENCRYPTED | {name for _, name in PUBLIC_NAMES} == sent
 
 
 def test_the_check_sees_free_text_inside_a_list_of_parts() -> None:

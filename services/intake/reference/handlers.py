@@ -10,14 +10,22 @@ from contracts.registry.events import (
     CalendarPublished,
     CategoryDefined,
     DepartmentDefined,
+    LocalStaffChanged,
     PlaceDefined,
     ReorganisationInForce,
     WorkingHoursDefined,
 )
 from services.intake.reference.changes import GridChange
 from services.intake.reference.public_categories import drop_from_list
-from services.intake.reference.repository import CategoryStore, DepartmentStore, GridChanges, PlaceStore
+from services.intake.reference.repository import (
+    CategoryStore,
+    DepartmentStore,
+    GridChanges,
+    LocalStaff,
+    PlaceStore,
+)
 from services.intake.reference.values import Category, Department, Place
+from services.staff_names import SealedStaff
 
 
 def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
@@ -32,6 +40,11 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
         number=event.number or None,
     )
     uow.store(PlaceStore).put(place.code, place)
+
+
+def mirror_staff(event: LocalStaffChanged, uow: UnitOfWork) -> None:
+    """Save the names of a place's staff, still encrypted."""
+    uow.store(LocalStaff).put(event.code, SealedStaff(code=event.code, sealed_names=event.sealed_names))
 
 
 def mirror_reorganisation(event: ReorganisationInForce, uow: UnitOfWork) -> None:
@@ -91,6 +104,7 @@ def mirror_hours(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
 
 EVENTS = (
     on(PlaceDefined, mirror_place),
+    on(LocalStaffChanged, mirror_staff),
     on(ReorganisationInForce, mirror_reorganisation),
     on(CategoryDefined, mirror_category),
     on(DepartmentDefined, mirror_department),

@@ -16,6 +16,7 @@ from chassis.local_time import to_local_day
 from contracts.categories import Purpose
 from services.intake.reference.changes import GridChange
 from services.intake.reference.values import Category, Department, Grid, Place, choose_holder, is_code
+from services.staff_names import SealedStaff, open_names
 
 metadata = sa.MetaData()
 
@@ -29,6 +30,13 @@ places = sa.Table(
     sa.Column("valid_to", sa.Date),
     sa.Column("street", sa.Text),
     sa.Column("number", sa.Text),
+)
+
+local_staff = sa.Table(
+    "local_staff",
+    metadata,
+    sa.Column("code", sa.Text, primary_key=True),
+    sa.Column("sealed_names", sa.Text, nullable=False),
 )
 
 categories = sa.Table(
@@ -73,8 +81,10 @@ grid_change = sa.Table(
 # In the order of a place's fields.
 _PLACES = (
     "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, above.parent, "
-    "place.street, place.number "
+    "place.street, place.number, own.sealed_names, parents.sealed_names "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
+    "LEFT JOIN local_staff AS own ON own.code = place.code "
+    "LEFT JOIN local_staff AS parents ON parents.code = place.parent "
     "WHERE place.code = ANY(%(codes)s)"
 )
 _CATEGORIES = f"""
@@ -112,10 +122,18 @@ class PlaceStore(TableStore[str, Place], table=places, upsert=True):
     """Places by code."""
 
     def load_many(self, keys: list[str]) -> dict[str, Place]:
-        """Read places, each with the code of its grandparent."""
-        rows = direct.rows(self.connection, _PLACES, {"codes": keys})
-        fields = Place.__struct_fields__
-        return {row[0]: msgspec.convert(dict(zip(fields, row, strict=True)), Place) for row in rows}
+        """Read places, each with the code of its grandparent and the names of its staff."""
+        found = {}
+        for *columns, own, parents in direct.rows(self.connection, _PLACES, {"codes": keys}):
+            code, _, parent, *_ = columns
+            staff = (open_names(code, own) if own else ()) + (open_names(parent, parents) if parents else ())
+            fields = zip(Place.__struct_fields__, (*columns, staff), strict=True)
+            found[code] = msgspec.convert(dict(fields), Place)
+        return found
+
+
+class LocalStaff(TableStore[str, SealedStaff], table=local_staff, upsert=True):
+    """The encrypted names of staff by place. `PlaceStore` reads them."""
 
 
 class CategoryStore(TableStore[str, Category], table=categories, upsert=True):

@@ -20,15 +20,19 @@ def is_code(value: str) -> bool:
 
 
 class Grid(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid 网格 with the community and the district above it."""
+    """A grid 网格 with the community and the district above it; `staff` are the names of its staff."""
 
     code: str
     community: str
     district: str
+    staff: tuple[str, ...] = ()
 
 
 class Place(msgspec.Struct, frozen=True, kw_only=True):
-    """A node in the district's tree of places; `above` is its grandparent, if known."""
+    """A node in the district's tree of places.
+
+    `above` is its grandparent, if known. `staff` are the names of its own staff and of its parent's.
+    """
 
     code: str
     tier: Tier
@@ -38,13 +42,14 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     above: str | None = None
     street: str | None = None
     number: str | None = None
+    staff: tuple[str, ...] = ()
 
     def as_grid(self, day: date) -> Grid | None:
         """Return this place as a grid, or None if it is not a grid that exists on `day`."""
         exists = self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
         if self.tier is not Tier.GRID or not exists or self.parent is None or self.above is None:
             return None
-        return Grid(code=self.code, community=self.parent, district=self.above)
+        return Grid(code=self.code, community=self.parent, district=self.above, staff=self.staff)
 
 
 class LocalLead(msgspec.Struct, frozen=True, kw_only=True):

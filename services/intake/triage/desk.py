@@ -23,7 +23,6 @@ from contracts.procedures import Procedure
 from services.danger_order import DangerRank, rank_danger
 from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.disclosure import OF_OTHER_RESIDENTS, find_disclosure, hide_unreadable
-from services.intake.case.access.posts import names_post
 from services.intake.case.lifecycle.table import roles_of
 from services.intake.case.lifecycle.time_limits import Wait, get_current_deadline
 from services.intake.case.lists import conditions
@@ -217,7 +216,7 @@ def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, .
     """Suggest categories for a case.
 
     A complaint gets only the category for complaints, because any other category would show it to the
-    community. A report that mentions a staff post may be a complaint however it is worded, so the category
+    community. A report that mentions staff may be a complaint however it is worded, so the category
     for complaints is added as its last suggestion.
     """
     named = (
@@ -227,7 +226,7 @@ def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, .
     )
     code = named if named and case.traits.procedure is Procedure.COMPLAINT else suggester.staff_complaint
     guessed = () if case.is_complaint else suggester.suggest_categories(_join_words(case), named=named)
-    may_accuse = case.is_complaint or case.may_accuse_unread or any(map(names_post, case.machine_words))
+    may_accuse = case.is_complaint or case.may_accuse_unread
     if not may_accuse or any(each.category == code for each in guessed):
         return guessed
     found = suggester.suggest_categories("", named=code)

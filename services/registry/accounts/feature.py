@@ -9,6 +9,7 @@ from services.registry.accounts import (
     grids,
     handlers,
     invitations,
+    local_staff,
     provider_queries,
     queries,
     second_factor,
@@ -44,10 +45,14 @@ ACCOUNTS = Feature(
     timers=(
         Every("forget_old_failures", queries.delete_old_failures, seconds=60.0),
         Every("follow_the_calendar", staff_handlers.publish_appointment_changes, seconds=60.0),
+        Every(
+            "publish_staff_names", local_staff.publish_staff_names, seconds=10.0, eager=True, exclusive=True
+        ),
     ),
     tables=(
         erased("account", "credential", "identity", "invitation", "recovery_code", "second_factor"),
         kept("account_entry", why="it is a part of the audit chain, which must not change"),
+        kept("local_staff", why="it has only those in office, and follows their accounts within seconds"),
         kept("failed_sign_in", why="it has hashes of logins, only for as long as they limit attempts"),
     ),
     matters=MATTERS,

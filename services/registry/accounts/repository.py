@@ -10,12 +10,11 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
-from chassis.data.sql import (
-    Query,
-)
+from chassis.data.sql import Query
 from chassis.data.table_store import TableStore
 from services.registry.accounts.account import Account
 from services.registry.definitions import DefinitionStore
+from services.staff_names import SealedStaff
 
 metadata = sa.MetaData()
 
@@ -32,6 +31,14 @@ accounts = sa.Table(
     sa.Column("appointments", JSONB, nullable=False, server_default="[]"),
     sa.Column("closed_at", TIMESTAMP(timezone=True)),
     sa.Column("further_grids", JSONB, nullable=False, server_default="[]"),
+)
+
+local_staff = sa.Table(
+    "local_staff",
+    metadata,
+    sa.Column("code", sa.Text, primary_key=True),
+    sa.Column("sealed_names", sa.Text, nullable=False),
+    sa.Column("emitted", sa.Integer, nullable=False),
 )
 
 # Stored separately from the account itself.
@@ -84,6 +91,10 @@ class AccountStore(DefinitionStore[UUID, Account], table=accounts, lock="UPDATE"
     """Accounts by id, written after the places and departments that they refer to."""
 
     flush_order: ClassVar[int] = 2
+
+
+class LocalStaff(DefinitionStore[str, SealedStaff], table=local_staff, lock="UPDATE", upsert=True):
+    """The names of each place's staff as they were last published."""
 
 
 class Credential(msgspec.Struct, frozen=True):

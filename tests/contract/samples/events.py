@@ -112,6 +112,7 @@ REGISTRY: tuple[Payload, ...] = (
     registry.AccountOpened(
         account_id=WORKER, roles=(Role.GRID_WORKER,), community="c01", grid="c01-g03", department=None
     ),
+    registry.LocalStaffChanged(code="c01-g03", sealed_names="AAHdR0pXn1c0b2Zt4Yq8mJ3xk5v7QeLw9sUaTgHy"),
     registry.AccountSignedOut(account_id=RESIDENT),
     registry.PersonDeleted(person_id=RESIDENT),
     registry.PersonChanged(

@@ -39,6 +39,7 @@ def _keys() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("QIAOTOU_SEALING_KEYS", f"1:{'1' * 64}")
         patch.setenv("QIAOTOU_INDEX_KEY", "a" * 64)
+        patch.setenv("QIAOTOU_STAFF_KEY", "b" * 64)
         patch.setenv("QIAOTOU_MODE", "test")
         get_person_settings.cache_clear()
         yield

@@ -95,6 +95,13 @@ def test_registry_alone_is_told_the_keys_of_persons_and_an_older_key_stays(cell:
     assert len(Vault.parse(keys()["registry"], "a" * 64).seal("x", ColumnRef("t", UUID(int=1), "c"))) > 0
 
 
+def test_only_registry_and_intake_share_the_key_for_the_names_of_staff(cell: Cell) -> None:
+    told = {each.name: each.environment for each in build_applications(cell, Servers(cell), mode="test")}
+    key = told["registry"]["QIAOTOU_STAFF_KEY"]
+    assert {name for name, each in told.items() if key in each.values()} == {"registry", "intake"}
+    assert key != told["registry"]["QIAOTOU_INDEX_KEY"]
+
+
 def test_registry_alone_is_told_how_to_send_messages(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("QIAOTOU_SMTP_URL", "smtps://user:secret@mail.example")
     monkeypatch.setenv("QIAOTOU_MAIL_FROM", "a@district.example")

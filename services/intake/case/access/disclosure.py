@@ -127,7 +127,7 @@ def find_department_disclosure(principal: Principal, case: Case) -> Disclosure |
         return None
     if case.confidential:
         return _REDACTION._replace(exactly=_is_location_shared(case))
-    if is_local and case.is_personal_danger:
+    if is_local and (case.is_personal_danger or case.privacy.unread):
         return _REDACTION
     return WHOLE._replace(access=Access.MASKED, held_words=not (held and (held.name_post or is_local)))
 
@@ -216,6 +216,8 @@ def _apply_redaction(case: Case) -> Case:
 
 def _build_placeholder(case: Case) -> str:
     """Return the text shown until there is a redaction: the kind of any danger, and whom to ask."""
+    if case.privacy.unread and not (case.confidential or case.danger.is_active):
+        return HELD_BACK
     kind = case.current_alarm.kind if case.danger.is_active else None
     note = NOT_REDACTED_YET if case.confidential else FOR_THE_RESCUER
     return f"【{kind}】{note}" if kind else note

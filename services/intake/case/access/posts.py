@@ -1,21 +1,61 @@
-"""Finds mentions of a community's staff posts and local organisations in a text. Pure.
+"""Finds mentions of a community's staff in a text: by post, by local organisation or by name. Pure.
 
-`posts.json` has a pattern for each group, written for folded text.
+`posts.json` has a pattern for each group of posts, written for folded text.
 """
 
 import json
 import re
+from functools import lru_cache
 from importlib.resources import files
 
-from chassis.folding import fold_text
+from chassis.folding import fold_name, fold_text
+from services.staff_names import MAX_CACHED_PLACES
 
 _GROUPS = json.loads(files("services.intake.case.access").joinpath("posts.json").read_bytes())
 _POSTS = re.compile("|".join(_GROUPS.values()))
 # People put these inside a word, by accident or to get past a filter.
 _FILLERS = re.compile(r"(?<=[\u4e00-\u9fff])[\s*·._\-]+(?=[\u4e00-\u9fff])")
+_CHINESE = re.compile(r"[\u3400-\u9fff\U00020000-\U0003ffff]{2,}")
+# Not 先生, 女士, 大爷 or 奶奶: those are the caller herself, or the neighbour who needs help.
+_TITLE = "[大小阿]?(?:[姐哥姨叔婶嫂]|师傅|老师|同志|主任|书记|某(?![些个一种]))"
+_ENDS_PLACE = "家?[庄村屯寨](?![里干])|家[沟湾营坡岗桥]|[路街巷](?![过上道])|小区"
+# The everyday words that are 小 or 老 and a surname.
+_EVERYDAY = "[小老][区路房楼门车]|小[于时康商段]|小石[子块头]|小马路|小黄车|老[师年家公]|(?<=养)老"
 
 
 def names_post(text: str) -> bool:
     """Return whether a text mentions a staff post or a local organisation, whatever it says about them."""
+    return _occurs(_POSTS, text)
+
+
+def names_person(text: str, names: tuple[str, ...]) -> bool:
+    """Return whether a text mentions one of these people: as 赵海燕, 赵姐, 海燕姐, 小赵 or 姓赵的."""
+    return bool(text and names) and _occurs(_compile_names(names), text)
+
+
+def _occurs(pattern: re.Pattern[str], text: str) -> bool:
     plain = fold_text(text)
-    return any(_POSTS.search(each) for each in (plain, _FILLERS.sub("", plain)))
+    joined = _FILLERS.sub("", plain)
+    return bool(pattern.search(plain) or (joined != plain and pattern.search(joined)))
+
+
+@lru_cache(maxsize=MAX_CACHED_PLACES)
+def _compile_names(names: tuple[str, ...]) -> re.Pattern[str]:
+    """Return the pattern for the names of accounts, which may have a remark or blanks: `王 芳（代班）`."""
+    chinese = {
+        part for name in names for each in (fold_text, fold_name) for part in _CHINESE.findall(each(name))
+    }
+    # Nothing says whether a surname has one character or two, as 欧阳 has.
+    surnames = "|".join({name[:length] for name in chinese for length in (1, 2)})
+    given = "|".join({name[-2:] for name in chinese})
+    forms = [
+        rf"(?<![a-z]){r'\s*'.join(map(re.escape, words))}(?![a-z])"
+        for name in names
+        if not _CHINESE.search(fold_name(name)) and len("".join(words := fold_text(name).split())) > 1
+    ]
+    if chinese:
+        forms += [
+            f"(?:{'|'.join(chinese)}|(?=[小老阿姓])(?!{_EVERYDAY}).(?:{surnames}))(?!{_ENDS_PLACE})",
+            f"(?:{surnames}|{given}){_TITLE}",
+        ]
+    return re.compile("|".join(forms) or "(?!)")

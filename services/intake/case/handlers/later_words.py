@@ -1,5 +1,6 @@
 """Command handlers for answers, additions and objections, whose text may describe a danger to life."""
 
+from functools import partial
 from operator import attrgetter
 from typing import Any
 
@@ -24,7 +25,13 @@ from services.intake.case.steps import corrections, later_danger, return_visit, 
 from services.intake.case.steps.later_danger import was_dismissed
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.case.store.repository import CaseStore, Timeline
-from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
+from services.intake.case.store.saving import (
+    get_current_grid,
+    load_for_command,
+    load_staff,
+    save,
+    take_case_number,
+)
 from services.intake.recognition.recogniser import Recognition
 from services.intake.recognition.repository import get_recogniser
 
@@ -131,7 +138,8 @@ def _hold_personal_danger(step: Outcome, found: Recognition | None, uow: UnitOfW
     if found is None or not found.words or found.public or step.case.is_personal_danger:
         return step
     before = load_for_command(uow, step.case.case_id)
-    return step._replace(case=screening.screen_step(step, before, tells_of_person=True))
+    staff = partial(load_staff, uow, step.case)
+    return step._replace(case=screening.screen_step(step, before, staff, tells_of_person=True))
 
 
 def save_objection(step: Outcome, uow: UnitOfWork) -> CaseReceipt:

@@ -278,7 +278,8 @@ def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
     """Yield the conditions that let a search find a case which the caller may not read only by its number."""
     visibility, sought = listing.visibility, listing.filters.sought
     if sought is not None and visibility.department == COMMUNITY_WORK:
-        yield _IS_PRIVATE_DANGER.is_not(sa.true())
+        is_held = sa.and_(c.lead == inline(COMMUNITY_WORK), json_at(c.privacy, "unread") == inline("true"))
+        yield sa.or_(_IS_PRIVATE_DANGER, is_held).is_not(sa.true())
     if sought is not None and not visibility.roles.isdisjoint(STAFF):
         has_number = sa.and_(*(contains(c.number, word) for word in sought.words))
         yield sa.or_(is_in_audience(visibility), is_handled_by(visibility.department), has_number)

@@ -237,7 +237,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def kept_for(self) -> KeptFor | UnsetType:
         """The reason why part of the case is withheld from the community; UNSET if nothing is withheld."""
-        if self.privacy.held is not None and not self.privacy.unread:
+        if self.privacy.held is not None and (self.work.lead is not None or not self.privacy.unread):
             return KeptFor.LATER_WORDS
         if self.audience is None:
             return UNSET
@@ -247,7 +247,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def may_accuse_unread(self) -> bool:
-        """Whether text that mentions a staff post is still unread. If so, no rule may advance the case."""
+        """Whether text that mentions staff is still unread. If so, no rule may advance the case."""
         held = self.privacy.held
         return (self.privacy.unread and self.privacy.names_post) or (held is not None and held.name_post)
 

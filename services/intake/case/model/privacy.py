@@ -12,9 +12,9 @@ from contracts.vocabulary import Role
 class HeldWords(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """The withheld additions to a report: the texts added from the time `since` on, and the `files`.
 
-    `answer` is true if the texts include the latest answer. If `name_post` is true, the texts mention a staff
-    post and wait for a dispatcher. Otherwise they describe a danger to a person, and are withheld only from
-    local staff. `taken_by` is the member of staff who entered the additions, if one person entered them all.
+    `answer` is true if the texts include the latest answer. If `name_post` is true, the texts mention staff
+    and wait for a dispatcher. Otherwise they describe a danger to a person, and are withheld only from local
+    staff. `taken_by` is the member of staff who entered the additions, if one person entered them all.
     """
 
     since: datetime
@@ -35,8 +35,8 @@ class Inheritance(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True)
 class Privacy(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """Why a case has fewer readers than its procedure allows.
 
-    An `unread` report waits for the centre. `names_post` stays true once its reporter has mentioned a staff
-    post or a local organisation. `taken_by` is the clerk who entered the report for a caller. `shared` is
+    An `unread` report waits for the centre. `names_post` stays true once its reporter has mentioned staff, by
+    post, organisation or name. `taken_by` is the clerk who entered the report for a caller. `shared` is
     true if the community may read a danger of any kind, because a neighbour watch raised it or a dispatcher
     has released it. `shared_phone` is true if the reporter signed in by a number that others have too.
     """

@@ -62,7 +62,8 @@ def lift(case: Case, command: LiftConfidentiality, principal: Principal, *, now:
 def _release(case: Case, row: Row, actor: Actor) -> Outcome:
     """交经办人查看: release the held text. If there is none, give the case its procedure's usual audience."""
     if case.kept_for is KeptFor.LATER_WORDS:
-        privacy, cause = msgspec.structs.replace(case.privacy, held=None), ReadersChange.WORDS_RELEASED
+        privacy = msgspec.structs.replace(case.privacy, held=None, unread=False)
+        cause = ReadersChange.WORDS_RELEASED
     else:
         shared = case.is_personal_danger or case.privacy.shared
         privacy = msgspec.structs.replace(case.privacy, shared=shared, inherited=Inheritance())

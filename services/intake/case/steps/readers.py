@@ -1,5 +1,6 @@
 """Tells the other services when a step has changed who may read a case. Pure."""
 
+from collections.abc import Callable
 from datetime import datetime
 from operator import attrgetter
 
@@ -23,9 +24,11 @@ _DECISIVE = attrgetter(
 )
 
 
-def update_readers(step: Outcome, before: Case, *, now: datetime) -> Outcome:
+def update_readers(
+    step: Outcome, before: Case, load_staff: Callable[[], tuple[str, ...]], *, now: datetime
+) -> Outcome:
     """Screen a step's text, and add an event if the step has changed who may read the case."""
-    case, events = screen_step(step, before), step.events
+    case, events = screen_step(step, before, load_staff), step.events
     if case is step.case and _DECISIVE(case) == _DECISIVE(before):
         return step
     restriction = case.restriction

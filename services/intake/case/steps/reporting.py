@@ -74,8 +74,8 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     """上报: create a case, and classify it by rule if the reporter chose a category.
 
     Unless its category is urgent, a report waits for a dispatcher if it is or resembles a danger to life, is
-    confidential or a voice recording, or mentions a staff post. A guest's report always waits, unless it
-    joins an incident.
+    confidential or a voice recording, or mentions staff. A guest's report always waits, unless it joins an
+    incident.
     """
     category = context.category
     names_complaint = category is not None and category.traits.procedure is Procedure.COMPLAINT
@@ -113,7 +113,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     )
     case = case.with_danger(resembles=context.resembles_danger)
     if not context.form_of_staff:
-        case = screening.screen_report(_add_files(case, evidence))
+        case = screening.screen_report(_add_files(case, evidence), context.grid.staff if context.grid else ())
     detail = _describe_report(command, case, principal)
     account = None if command.anonymous else require_account_id(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)

@@ -1,11 +1,14 @@
 """中心先看: the centre reads the texts of residents, guests and callers before local staff do. Pure."""
 
+from collections.abc import Callable
+from uuid import UUID
+
 from msgspec.structs import replace
 
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Urgency
 from services.intake.case.access.authority import REPORTERS_STEPS
-from services.intake.case.access.posts import names_post
+from services.intake.case.access.posts import names_person, names_post
 from services.intake.case.lifecycle.advancing import Entry, Outcome
 from services.intake.case.model.case import Case
 from services.intake.case.model.privacy import HeldWords
@@ -24,11 +27,14 @@ def is_from_public(case: Case) -> bool:
     return case.report.reported_by is By.RESIDENT or (case.report.is_relayed and not is_own_observation)
 
 
-def screen_report(case: Case) -> Case:
-    """Hold a new report for the centre unless it is known to be ordinary, or is urgent work."""
+def screen_report(case: Case, staff: tuple[str, ...]) -> Case:
+    """Hold a new report for the centre unless it is known to be ordinary, or is urgent work.
+
+    `staff` are the names of those who would read it locally. A post in the address is only a landmark.
+    """
     if not is_from_public(case):
         return case
-    has_post = case.privacy.names_post or names_post(case.report.text)
+    has_post = case.privacy.names_post or names_post(case.report.text) or _names_staff(case, staff)
     is_doubtful = case.classification.category is None or has_post or case.unheard
     unread = is_doubtful and case.classification.urgency is not Urgency.URGENT
     return case.with_changes(privacy=replace(case.privacy, unread=unread, names_post=has_post))
@@ -42,18 +48,27 @@ def get_reporter_texts(entry: Entry) -> dict[str, str]:
     return {name: entry.detail[name] for name in _WORDS if entry.detail.get(name)}
 
 
-def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -> Case:
+def screen_step(
+    step: Outcome, before: Case, load_staff: Callable[[], tuple[str, ...]], *, tells_of_person: bool = False
+) -> Case:
     """Return the case after a step, with the step's text held for the centre where that is needed.
 
-    Text is held if it mentions a staff post or follows text that is still held, except in urgent work and
-    dangers. With `tells_of_person`, the text reports a danger to a person and is always held.
+    Text or a transcript is held if it mentions staff or follows text that is still held, except in urgent
+    work and dangers. So is the whole report if it is moved to a grid whose staff it names. With
+    `tells_of_person`, the text reports a danger to a person and is always held.
     """
     case, said = step.case, [each for each in step.entries if get_reporter_texts(each)]
-    if not (said or case.privacy.held):
+    heard = _get_new_transcripts(case, before)
+    is_moved = case.place.grid != before.place.grid and any(
+        each.step is Step.CORRECT_PLACE for each in step.entries
+    )
+    if not (said or heard or is_moved or case.privacy.held):
         return case
     is_public = is_from_public(case)
-    has_post = is_public and any(
-        names_post(text) for each in said for text in get_reporter_texts(each).values()
+    texts = (*(text for each in said for text in get_reporter_texts(each).values()), *heard.values())
+    has_post = is_public and (
+        any(names_post(text) or names_person(text, load_staff()) for text in texts)
+        or (is_moved and _names_staff(case, load_staff()))
     )
     cannot_wait = case.state in UNRESOLVED and (
         case.is_pressing or case.classification.urgency is Urgency.URGENT
@@ -61,8 +76,13 @@ def screen_step(step: Outcome, before: Case, *, tells_of_person: bool = False) -
     waits, held = has_post and not cannot_wait, case.privacy.held
     if held is None and said and (waits or tells_of_person):
         held = HeldWords(since=said[0].at, taken_by=said[0].actor)
+    elif held is None and waits:
+        held = HeldWords(since=case.updated_at)
+    if held and waits and heard:
+        held = replace(held, files=tuple(dict.fromkeys((*held.files, *heard))))
     privacy = replace(
         case.privacy,
+        unread=case.privacy.unread or (waits and is_moved),
         names_post=case.privacy.names_post or has_post,
         # A dispatcher has released what she had read, and not a danger that is told of later.
         shared=case.privacy.shared and not (is_public and said and case.danger.alarm != before.danger.alarm),
@@ -79,6 +99,24 @@ def mark_as_read(case: Case) -> dict[str, object]:
     held = case.privacy.held
     privacy = replace(case.privacy, unread=False, held=None if held is None or held.name_post else held)
     return {} if privacy == case.privacy else {"privacy": privacy}
+
+
+def _names_staff(case: Case, staff: tuple[str, ...]) -> bool:
+    """Return whether a case's words or its address name one of the staff."""
+    texts = (case.report.text, case.place.address, *case.report.later_words, *case.machine_words)
+    return any(names_person(each, staff) for each in texts)
+
+
+def _get_new_transcripts(case: Case, before: Case) -> dict[UUID, str]:
+    """Return the transcripts that a step has added, by recording."""
+    if case.documents is before.documents:
+        return {}
+    without = {each.media_id for each in before.documents if not each.transcript}
+    return {
+        each.media_id: each.transcript
+        for each in case.documents
+        if each.transcript and each.media_id in without
+    }
 
 
 def _extend_held(

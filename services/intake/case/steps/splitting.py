@@ -109,7 +109,7 @@ def build_second_case(case: Case, second: SecondCase) -> Case:
         privacy=Privacy(taken_by=case.privacy.taken_by, shared_phone=case.privacy.shared_phone),
         **copy_fields(case, _SAME),
     )
-    return screening.screen_report(inherit(new, case))
+    return screening.screen_report(inherit(new, case), second.grid.staff)
 
 
 def record_second(

@@ -31,7 +31,13 @@ from services.intake.case.store.repository import (
     WaitStore,
 )
 from services.intake.case.store.used_photos import note_photos
-from services.intake.reference.repository import DepartmentStore, find_category, find_district_code, find_grid
+from services.intake.reference.repository import (
+    DepartmentStore,
+    PlaceStore,
+    find_category,
+    find_district_code,
+    find_grid,
+)
 from services.intake.reference.values import Category, Grid
 
 _WAITING = attrgetter("state", "work.returned", "waits_until", "awaits_window")
@@ -69,6 +75,12 @@ def get_current_grid(uow: UnitOfWork, case: Case) -> Grid:
         return grid
     district = find_district_code(uow.connection) or case.number.partition("-")[0]
     return Grid(code=case.place.grid, community=case.place.community, district=district)
+
+
+def load_staff(uow: UnitOfWork, case: Case) -> tuple[str, ...]:
+    """Return the names of those who would read a case locally."""
+    place = uow.store(PlaceStore).get(case.place.grid)
+    return () if place is None else place.staff
 
 
 def take_case_number(uow: UnitOfWork, district: str) -> str:
@@ -128,7 +140,7 @@ def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
     This also screens added text and flags reused photos.
     """
     if before is not None:
-        outcome = readers.update_readers(outcome, before, now=uow.now)
+        outcome = readers.update_readers(outcome, before, partial(load_staff, uow, outcome.case), now=uow.now)
     for amend in (note_photos, *BEFORE_SAVE.collect()):
         outcome = amend(outcome, before, uow)
     case = outcome.case

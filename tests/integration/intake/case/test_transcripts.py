@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from prometheus_client import REGISTRY
 
-from contracts.intake.commands.cases import ClassifyCase, MarkConfidential
+from contracts.intake.commands.cases import ClassifyCase, LiftConfidentiality, MarkConfidential
 from contracts.intake.commands.corrections import AddText, RemoveEvidence
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
 from contracts.intake.queries import ListCases, ListDangers, ListOwnReports, ListTriage
@@ -188,6 +188,15 @@ def test_only_those_who_may_play_a_recording_read_and_find_its_transcript(intake
     take(intake, on(MarkConfidential, case), RESIDENT)
     assert find() == [True, True, False, False, False]
     assert [bool(words(intake, case, each)) for each in readers] == [True, True, False, False]
+
+
+def test_a_later_recording_waits_for_the_centre_once_its_transcript_mentions_staff(intake, desk):
+    case, accusation = reported(intake, category="0202"), "网格员收了人家的烟"
+    take(intake, on(AddText, case, text="请听录音", evidence=(a_recording(),)), RESIDENT)
+    hear(desk, accusation)
+    assert [words(intake, case, each) for each in (WORKER, DISPATCHER)] == [[], [(accusation, True)]]
+    take(intake, on(LiftConfidentiality, case))
+    assert words(intake, case, WORKER) == [(accusation, True)]
 
 
 def test_a_transcript_is_among_its_reporters_own_data(intake, desk):
