@@ -21,6 +21,8 @@ DEVICE_CASES = "device_cases"
 UNCONFIRMED = "unconfirmed_since"
 # In the scope of a guest 访客, who is not on the register. Its value says how they signed in.
 GUEST = "guest"
+# In the scope of a program that reports by Open311. Its value is the name of the program.
+PROGRAM_NAME = "program"
 
 # In the scope of a grid worker with several grids: the codes of the other grids, separated by spaces.
 FURTHER_GRIDS = "further_grids"
@@ -54,6 +56,11 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def communities(self) -> tuple[str, ...]:
         """The caller's community, followed by the dissolved ones whose archives it has inherited."""
         return tuple(f"{self.scope.get('community', '')} {self.scope.get(INHERITED, '')}".split())
+
+    @property
+    def is_program(self) -> bool:
+        """Whether the caller is a program that passes on other people's reports."""
+        return PROGRAM_NAME in self.scope
 
     def list_with_predecessors(self, community: str) -> list[str]:
         """Return a community and, if it is the caller's own, the dissolved ones whose work it continues."""

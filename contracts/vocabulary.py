@@ -18,6 +18,10 @@ class Kind(StrEnum):
     DISPUTE = "D"  # 纠纷
 
 
+# What is at a place, and so can be photographed.
+VISIBLE_KINDS = frozenset({Kind.EVENT, Kind.COMPONENT})
+
+
 class Urgency(StrEnum):
     """The urgency of a category."""
 

@@ -61,7 +61,7 @@ def fetch_requests(query: ListPublishedCases) -> list[Value]:
 
 
 def case_exists(number: str) -> bool:
-    """Return whether a case with this number exists."""
+    """Return whether the caller may know of a case with this number."""
     return bool(send_query(ListPublishedCases(numbers=(check_path_code(number),))).items)
 
 

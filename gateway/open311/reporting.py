@@ -9,6 +9,7 @@ from uuid import UUID, uuid5
 
 import msgspec
 
+from chassis.principal import PROGRAM_NAME
 from chassis.refusal import Forbidden, Invalid
 from chassis.rpc_client import RemoteRefusal
 from contracts.intake.commands.cases import ReportCase
@@ -54,7 +55,8 @@ def authenticate_program(api_key: str) -> Caller:
     found = app_services().sessions.find(api_key)
     if found is None or found.session.kind != PROGRAM:
         raise Forbidden("send the api_key that the district has issued to your program")
-    return found
+    scope = {PROGRAM_NAME: found.session.display_name}
+    return msgspec.structs.replace(found, principal=msgspec.structs.replace(found.principal, scope=scope))
 
 
 def report(sent: Form, category: CategoryView) -> str:

@@ -27,6 +27,8 @@ _TAKEN_AS_DANGER = Name(
     "could not be used: ring 119, 120 or 110 now.",
 )
 _REQUESTS = "service_requests"
+# A key in the address would be logged.
+_KEY_HEADER = "X-API-Key"
 # Any other refusal is 400, except that programs wait and try again after 429 and 503.
 _KEPT = frozenset({403, 404, 413, 429})
 _BAD_REQUEST, _SERVER_ERROR = 400, 500
@@ -48,6 +50,13 @@ def _route(method: str, *paths: str) -> Callable[[View], View]:
         return view
 
     return declare
+
+
+@blueprint.before_request
+def identify_program() -> None:
+    """Sign in a program that reads with its key, so that it finds its own reports. Raises: Forbidden."""
+    if request.method == "GET" and (key := request.headers.get(_KEY_HEADER)):
+        g.caller = reporting.authenticate_program(key)
 
 
 @_route("GET", f"{PREFIX}/discovery{_FORM}", f"{_VERSION}/discovery{_FORM}")

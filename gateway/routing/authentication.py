@@ -33,7 +33,7 @@ def authorize(access: Access, http_request: Request) -> None:
     # with the session of the next one.
     if not _matches_account_header(http_request, found.principal.subject):
         raise Unauthenticated
-    # The key of a program only reports by Open311.
+    # The key of a program opens only Open311.
     if found.session.kind == PROGRAM:
         raise Unauthenticated
     desks.restrict_desk(found.session, http_request)

@@ -29,7 +29,6 @@ PLACES = {
     Role.COMMITTEE: f"committee-{COMMUNITY}",
 }
 LOGINS = {role: PLACES.get(role, role.value) for role in sorted(STAFF)}
-BY_NUMBER = ("/open311/v2/requests/<number>", "/open311/v2/tokens/<token>")
 LISTINGS = re.compile("/(nearby|incidents|open311|public)(/|$)")
 OUTSIDERS = ("accused department", "rescuer", "guest", "flatmate", "chair", "public")
 
@@ -116,10 +115,6 @@ def test_a_reader_finds_what_the_table_allows_and_nothing_else(scene, reader):
     routes = [each for each in reading_routes() if each.access.signed_in or reader == "public"]
     found, expected = Search(scene, reader).run(routes), set(expected_of(reader))
     expected |= {planted for planted, readers in scene.allowed.items() if reader in readers}
-    if reader == "public":
-        # Open311 answers whoever has a case's number or token, and repeats the number.
-        for planted in [each for each in found if each.endswith(": number")]:
-            assert [each for each in found.pop(planted) if not each.startswith(BY_NUMBER)] == []
     leaks, missed = {each: found[each] for each in found.keys() - expected}, expected - found.keys()
     assert found.keys() == expected, f"{reader} reads {leaks}, and does not find {missed}"
     if reader in LOGINS:
@@ -141,11 +136,7 @@ def test_the_grid_worker_is_told_the_kind_of_a_danger_unless_she_may_be_the_accu
 def test_a_danger_to_a_person_is_in_no_nearby_list_no_publication_and_no_incident(scene, reader):
     search = Search(scene, reader)
     search.words = {each["number"]: (each["number"], each["case_id"]) for each in scene.dangers}
-    listing = [
-        each
-        for each in reading_routes()
-        if LISTINGS.search(each.rule) and not each.rule.startswith(BY_NUMBER)
-    ]
+    listing = [each for each in reading_routes() if LISTINGS.search(each.rule)]
     found = search.run(listing)
     assert {route for number in search.words for route in found.get(number, ())} <= {CHANGES}
 
@@ -162,13 +153,10 @@ def test_the_pages_of_a_home_list_no_private_matter_even_to_a_clerk_who_may_open
     assert not [each for each in listed if each["confidential"] or each["anonymous"] or "kept_for" in each]
 
 
-def test_open311_tells_nobody_the_place_or_the_kind_of_a_danger_to_a_person(scene):
+def test_open311_tells_nobody_of_a_danger_to_a_person(scene):
     for case in scene.dangers:
         answer = http_client.get(f"{scene.district.base}/open311/v2/requests/{case['number']}.json")
-        assert answer.ok
-        assert not [
-            each for each in (COMMUNITY, "网格", "0590", "暴力", RESCUER) if each in str(answer.json())
-        ]
+        assert answer.status_code == 404
 
 
 def test_each_case_is_on_the_desks_of_its_verifier_and_its_caller_who_close_it(scene):

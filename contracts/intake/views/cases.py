@@ -566,7 +566,7 @@ class PublishedCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case without text, address, position or reporter.
 
     `updated_at` is when a case that is not `open` any more was closed, merged, refused or cancelled.
-    `community` and `grid` are empty for a private matter, and for a report without a category.
+    `community` and `grid` are empty if the case is not public, and only its program gets it.
     """
 
     number: str

@@ -11,12 +11,13 @@ from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid
 from contracts.intake.queries import CountReportedCases, ListFigureRows
 from contracts.intake.views.review import CaseTotals, FigureRows
-from services.intake.case.model.expressions import HIDES_PLACE
+from services.intake.case.model.expressions import IS_PUBLIC
 from services.intake.case.model.states import State
 from services.intake.case.model.tables import cases
 from services.intake.figures import models
 from services.intake.figures.formulas import FORMULAS, REPORTED, Figure, get_formula
 from services.intake.figures.reads import HAS_MISSED_LIMIT, IS_IN_PERIOD, Period, add_counters
+from services.intake.reference.public_categories import load_public_params
 
 MAX_DAYS = 31
 f = models.cases.c
@@ -48,7 +49,7 @@ def _list_rate_columns() -> Iterator[tuple[str, Expression]]:
 _MISSED_BY = array_of(sa.select(sa.func.jsonb_array_elements_text(f.missed_by)).correlate(models.cases))
 _COLUMNS = {
     "day": sa.func.to_char(f.day, inline("YYYY-MM-DD")),
-    "community": sa.case((HIDES_PLACE, _NOTHING), else_=f.community),
+    "community": sa.case((IS_PUBLIC, f.community), else_=_NOTHING),
     "category": sa.func.coalesce(f.category, _NOTHING),
     "department": sa.func.coalesce(f.department, _NOTHING),
     "missed_by": sa.func.array_to_string(_MISSED_BY, inline(" ")),
@@ -74,7 +75,8 @@ def list_figure_rows(database: Database, query: ListFigureRows) -> FigureRows:
         raise Invalid(f"the period must end after it begins, within {MAX_DAYS} days", field="until")
     period = Period(query.since, query.until)
     with database.reading() as connection:
-        found = connection.execute(_ROWS, {"now": cell_now(connection), **period._asdict()})
+        params = {"now": cell_now(connection), **period._asdict(), **load_public_params(connection)}
+        found = connection.execute(_ROWS, params)
         return FigureRows(columns=tuple(_COLUMNS), rows=tuple(map(tuple, found)))
 
 

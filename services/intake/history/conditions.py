@@ -15,10 +15,15 @@ from contracts.history import HistorySubject
 from contracts.procedures import Procedure
 from services.intake.case.access.conditions import may_read_original
 from services.intake.case.lists.conditions import MAY_BE_FOUND_BY_NAME
-from services.intake.case.model.expressions import IS_PRIVATE, IS_WITHHELD, MEANING, PROCEDURE, has_flag
+from services.intake.case.model.expressions import (
+    IS_PRIVATE,
+    IS_PUBLIC,
+    IS_WITHHELD,
+    PROCEDURE,
+    has_flag,
+)
 from services.intake.case.model.states import By
 from services.intake.case.model.tables import cases
-from services.intake.reference.meanings import has_meaning
 from services.visibility import Visibility
 
 c = cases.c
@@ -33,7 +38,6 @@ _IS_APPLICATION = sa.and_(
 _IS_WINDOW_REPORT = sa.and_(
     c.reported_by == inline(By.CLERK), inline(Procedure.REPAIR) == PROCEDURE, MAY_BE_FOUND_BY_NAME
 )
-_HAS_PUBLIC_CATEGORY = sa.and_(has_meaning(c.category, MEANING, "meanings"), has_flag(Flag.PUBLISHABLE))
 _HOME_FAULTS = tomllib.loads(Path(__file__).with_name("home_faults.toml").read_text("utf-8"))["categories"]
 # Other categories, such as noise or dogs, may point at a neighbour wherever the report is placed.
 _IS_FAULT_OF_HOME = equals_any(text_at(c.stated_traits, "resembles"), _HOME_FAULTS) & has_flag(Flag.OUTAGE)
@@ -46,7 +50,7 @@ def is_listed_application(subject: HistorySubject) -> Condition:
 
 
 def is_listed_report(subject: HistorySubject, visibility: Visibility) -> Condition:
-    """Return the condition that a report is listed for a clerk. It needs the public `meanings`.
+    """Return the condition that a report is listed for a clerk. It needs `load_public_params`.
 
     Unless the window took it, a report that is placed at a flat is listed only if that is, or was, its
     reporter's home. A building, whose page is printed for visits, has only the public problems and faults
@@ -64,7 +68,7 @@ def is_listed_report(subject: HistorySubject, visibility: Visibility) -> Conditi
         else text_at(c.building, "code") == subject.building
     )
     is_harmless = ~IS_PRIVATE & sa.or_(
-        _HAS_PUBLIC_CATEGORY & (c.household.is_(None) | is_at_own_home),
+        IS_PUBLIC & (c.household.is_(None) | is_at_own_home),
         _IS_FAULT_OF_HOME & is_at_own_home,
     )
     return sa.and_(

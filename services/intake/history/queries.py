@@ -26,8 +26,7 @@ from services.intake.case.model.tables import cases
 from services.intake.case.steps.urging import get_deadline, is_overdue
 from services.intake.case.store.repository import CaseStore, WaitStore
 from services.intake.history.conditions import is_listed_application, is_listed_report
-from services.intake.reference.meanings import list_meaning_keys
-from services.intake.reference.public_categories import load_public_meanings
+from services.intake.reference.public_categories import load_public_params
 from services.visibility import Visibility, get_visibility
 
 c = cases.c
@@ -43,7 +42,7 @@ def list_case_history(database: Database, principal: Principal, query: ListCaseH
     # Other roles of the same account list nothing more.
     visibility = get_visibility(replace(principal, roles=frozenset({Role.CLERK})))
     with database.reading() as connection:
-        params = {"meanings": list_meaning_keys(load_public_meanings(connection))}
+        params = load_public_params(connection)
         # A case may be closed between two statements.
         found = {
             case.case_id: case

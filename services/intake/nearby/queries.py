@@ -13,7 +13,6 @@ from chassis.data.sql import Condition, equals_any
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import NotFound
-from contracts.categories import Flag
 from contracts.intake.queries import (
     GetMatterFollowing,
     GetPublicCategories,
@@ -25,13 +24,13 @@ from contracts.vocabulary import Evidence
 from services.intake.case.lifecycle.time_limits import Wait
 from services.intake.case.model import tables
 from services.intake.case.model.case import Case
-from services.intake.case.model.expressions import IS_OPEN, MEANING, has_flag
+from services.intake.case.model.expressions import IS_OPEN, IS_PUBLIC
 from services.intake.case.steps import urging
-from services.intake.case.steps.publicity import PUBLIC_STATES, has_public_category, is_public
+from services.intake.case.steps.publicity import PUBLIC_STATES, is_public, is_public_matter
 from services.intake.case.store import reads
 from services.intake.case.store.merged import count_households
 from services.intake.case.store.repository import CaseStore, WaitStore
-from services.intake.reference.meanings import has_meaning, list_meaning_keys
+from services.intake.reference.meanings import list_meaning_keys
 from services.intake.reference.public_categories import list_eligible, load_latest_list, load_public_meanings
 
 MAX_OPEN, MAX_CLOSED = 300, 50
@@ -39,11 +38,7 @@ CLOSED_SHOWN_FOR = timedelta(days=30)
 
 c = tables.cases.c
 _LISTED = CaseStore.select().where(
-    equals_any(c.category, "categories"),
-    has_meaning(c.category, MEANING, "meanings"),
-    has_flag(Flag.PUBLISHABLE),
-    equals_any(c.state, sorted(PUBLIC_STATES)),
-    c.confidential_by.is_(None),
+    equals_any(c.category, "categories"), equals_any(c.state, sorted(PUBLIC_STATES)), IS_PUBLIC
 )
 # Both follow an index in its order, and end at their limit.
 _OPEN = _LISTED.where(IS_OPEN).order_by(c.reported_at.desc(), c.case_id.desc())
@@ -69,7 +64,7 @@ def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
         closed = CaseStore.fetch(connection, _CLOSED.where(within).limit(MAX_CLOSED), params)
         # A case may be closed between the two statements.
         cases = {each.case_id: each for each in (*still_open[:MAX_OPEN], *closed)}.values()
-        items = _build_views(connection, [each for each in cases if is_public(each, categories)], now)
+        items = _build_views(connection, list(cases), now)
     return PublicMatters(items=items, more=len(still_open) > MAX_OPEN)
 
 
@@ -77,12 +72,9 @@ def get_matter(database: Database, query: GetPublicMatter) -> PublicMatters:
     """Return a public matter, or the one that it was merged into. Raises: NotFound."""
     with database.reading() as connection:
         case, categories = reads.find_case(connection, query.case_id), load_public_meanings(connection)
-        was_public = (
-            case is not None and has_public_category(case, categories) and not case.restriction.is_private
-        )
-        if case is not None and was_public and (main_id := reads.find_main_id(connection, case)):
+        if case and is_public(case, categories) and (main_id := reads.find_main_id(connection, case)):
             case = reads.find_case(connection, main_id)
-        if case is None or not is_public(case, categories):
+        if case is None or not is_public_matter(case, categories):
             raise NotFound
         items = _build_views(connection, [case], cell_now(connection))
     return PublicMatters(items=items)
@@ -122,7 +114,7 @@ def get_categories(database: Database, _query: GetPublicCategories) -> PublicCat
 
 def _load_public_case(connection: Connection, case_id: UUID) -> Case:
     case = reads.find_case(connection, case_id)
-    if case is None or not is_public(case, load_public_meanings(connection)):
+    if case is None or not is_public_matter(case, load_public_meanings(connection)):
         raise NotFound
     return case
 

@@ -1,19 +1,19 @@
 """The public query for the published fields of individual cases."""
 
 from collections.abc import Iterator
+from uuid import UUID
 
 import sqlalchemy as sa
 
+from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.data.sql import Condition, bigint, equals_any, fetch_values, inline, text_at
-from chassis.processing.queries import answer_anyone
-from contracts.categories import Flag
+from chassis.data.sql import Condition, bigint, equals_any, fetch_values, inline
+from chassis.processing.queries import answer_in_context
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PublishedCase, PublishedCases
-from services.intake.case.model.expressions import HIDES_PLACE, IS_PRIVATE, IS_WITHHELD, MEANING, has_flag
-from services.intake.case.model.tables import cases
-from services.intake.reference.meanings import FIRST_MEANING, has_meaning, list_meaning_keys
-from services.intake.reference.public_categories import load_public_meanings
+from services.intake.case.model.expressions import IS_PUBLIC, IS_WITHHELD, MEANING
+from services.intake.case.model.tables import cases, timeline
+from services.intake.reference.public_categories import load_public_params
 
 MAX_PAGE_SIZE = 1_000
 c = cases.c
@@ -23,37 +23,32 @@ _CASES = sa.select(
     c.state,
     _ENDED_AT.is_(None).label("open"),
     c.reported_at,
-    *(sa.case((HIDES_PLACE, inline("")), else_=each).label(each.name) for each in (c.community, c.grid)),
+    *(sa.case((IS_PUBLIC, each), else_=inline("")).label(each.name) for each in (c.community, c.grid)),
     *(sa.case((~IS_WITHHELD, each)).label(each.name) for each in (c.category, c.lead, c.due_at)),
     sa.case((~IS_WITHHELD, MEANING)).label("meaning"),
     sa.func.coalesce(_ENDED_AT, c.updated_at).label("updated_at"),
 ).order_by(c.reported_at.desc(), c.case_id.desc())
-# A category that resembles itself in its first meaning is a standard one. Any other must be chosen.
-_IS_LISTED_CATEGORY = sa.or_(
-    sa.and_(text_at(c.stated_traits, "resembles") == c.category, inline(FIRST_MEANING) == MEANING),
-    sa.and_(has_meaning(c.category, MEANING, "meanings"), has_flag(Flag.PUBLISHABLE)),
-)
+_REPORT = sa.exists().where(timeline.c.case_id == c.case_id, timeline.c.position == inline(1))
 
 
-def list_published_cases(database: Database, query: ListPublishedCases) -> PublishedCases:
-    """Return the published fields of cases. A private matter is found only by its number or id."""
-    page = _CASES.where(*_list_conditions(query))
+def list_published_cases(
+    database: Database, query: ListPublishedCases, program: UUID | None = None
+) -> PublishedCases:
+    """Return the published fields of public cases. A `program` also finds its own reports by number or id."""
+    page = _CASES.where(*_list_conditions(query, program))
     page = page.limit(max(0, min(query.limit, MAX_PAGE_SIZE))).offset(bigint(max(0, query.offset)))
     with database.reading() as connection:
-        params = {"meanings": list_meaning_keys(load_public_meanings(connection))}
+        params = load_public_params(connection)
         return PublishedCases(items=tuple(fetch_values(connection, PublishedCase, page, params)))
 
 
-def _list_conditions(query: ListPublishedCases) -> Iterator[Condition]:
+def _list_conditions(query: ListPublishedCases, program: UUID | None) -> Iterator[Condition]:
     """Yield the conditions of a query. If it names cases, its other filters are ignored."""
-    if query.numbers:
-        yield equals_any(c.number, query.numbers)
-    if query.case_ids:
-        yield equals_any(c.case_id, query.case_ids)
     if query.numbers or query.case_ids:
+        yield equals_any(c.number, query.numbers) if query.numbers else equals_any(c.case_id, query.case_ids)
+        yield IS_PUBLIC if program is None else IS_PUBLIC | _REPORT.where(timeline.c.actor == program)
         return
-    yield ~IS_PRIVATE
-    yield _IS_LISTED_CATEGORY
+    yield IS_PUBLIC
     if query.since is not None:
         yield c.reported_at >= query.since
     if query.until is not None:
@@ -64,4 +59,9 @@ def _list_conditions(query: ListPublishedCases) -> Iterator[Condition]:
         yield _ENDED_AT.is_(None) if query.open else _ENDED_AT.is_not(None)
 
 
-QUERIES = (answer_anyone(ListPublishedCases, list_published_cases),)
+def _answer(database: Database, context: Context, query: ListPublishedCases) -> PublishedCases:
+    caller = context.principal
+    return list_published_cases(database, query, caller.account if caller and caller.is_program else None)
+
+
+QUERIES = (answer_in_context(ListPublishedCases, _answer),)

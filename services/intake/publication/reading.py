@@ -15,20 +15,21 @@ from contracts.procedures import Procedure
 from services.intake.archive.log import format_time
 from services.intake.case.lifecycle.advancing import Entry
 from services.intake.case.model import tables
-from services.intake.case.model.expressions import HIDES_PLACE, IS_COMPLAINT
+from services.intake.case.model.expressions import IS_COMPLAINT, IS_PUBLIC
 from services.intake.figures import models as figures
 from services.intake.figures.cohorts import CountedAs
 from services.intake.figures.reads import Period
 from services.intake.figures.repository import find_common_complaint_code
 from services.intake.figures.tally import NO_PLACE, Tally
 from services.intake.publication.lines import Line, Origin, build_case_lines
+from services.intake.reference.public_categories import load_public_params
 from services.intake.reference.repository import CategoryStore
 
 c, _ENTRY, _SEAL, _FIGURE = tables.cases.c, tables.timeline.c, tables.seals.c, figures.cases.c
 _IN_PERIOD = sa.and_(c.reported_at >= sa.bindparam("begin"), c.reported_at < sa.bindparam("end"))
 _COUNTED_AS = text_at(_FIGURE.tally, "counted_as")
 _LIVES = (
-    sa.select(c.number, c.community, c.grid, c.reporter_id.is_(None), IS_COMPLAINT, HIDES_PLACE)
+    sa.select(c.number, c.community, c.grid, c.reporter_id.is_(None), IS_COMPLAINT, IS_PUBLIC)
     .add_columns(c.category, _FIGURE.category, _COUNTED_AS)
     .add_columns(*(_ENTRY[name] for name in Entry.__struct_fields__))
     .join_from(tables.cases, tables.timeline, _ENTRY.case_id == c.case_id)
@@ -39,7 +40,7 @@ _LIVES = (
 _UNPLACED = (
     sa.select(sa.cast(_FIGURE.tally, sa.Text))
     .join_from(tables.cases, figures.cases, _FIGURE.case_id == c.case_id)
-    .where(_IN_PERIOD, HIDES_PLACE)
+    .where(_IN_PERIOD, IS_PUBLIC.is_not(sa.true()))
 )
 _BEHIND = (
     sa.select(sa.func.count())
@@ -70,14 +71,15 @@ def count_unprojected(connection: Connection, period: Period) -> int:
 def read_events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
     """Yield the entries of the period's cases by number and position; `communities` is keyed by grid."""
     usual_codes = _load_complaint_codes(connection)
-    fields, rows = Entry.__struct_fields__, connection.execute(_LIVES, _to_time_bounds(period))
+    fields = Entry.__struct_fields__
+    rows = connection.execute(_LIVES, {**_to_time_bounds(period), **load_public_params(connection)})
     for of_case, life in groupby(rows, key=lambda row: row[: -len(fields)]):
-        number, community, grid, anonymous, is_complaint, hides_place, own, counted, counted_as = of_case
+        number, community, grid, anonymous, is_complaint, is_public, own, counted, counted_as = of_case
         codes: Mapping[object, str] = usual_codes
         if counted is not None:
             # The case keeps the category that it counts for, whatever its code stands for by now.
             codes = ChainMap(dict.fromkeys({own or counted, counted}, counted), usual_codes)
-        community, grid = (NO_PLACE, NO_PLACE) if hides_place else (communities.get(grid, community), grid)
+        community, grid = (communities.get(grid, community), grid) if is_public else (NO_PLACE, NO_PLACE)
         entries = (
             msgspec.convert(dict(zip(fields, row[-len(fields) :], strict=True)), Entry) for row in life
         )
@@ -87,7 +89,7 @@ def read_events(connection: Connection, period: Period, communities: Mapping[str
 
 def load_unplaced_tallies(connection: Connection, period: Period) -> list[Tally]:
     """Return the tallies of the period's cases whose place is not published."""
-    found = connection.scalars(_UNPLACED, _to_time_bounds(period))
+    found = connection.scalars(_UNPLACED, {**_to_time_bounds(period), **load_public_params(connection)})
     return [msgspec.json.decode(each, type=Tally) for each in found]
 
 

@@ -12,7 +12,7 @@ from sqlalchemy.dialects.postgresql import UUID as ID
 
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from services.intake.reference.meanings import FIRST_MEANING, index_meanings
+from services.intake.reference.meanings import FIRST_MEANING, index_meanings, list_meaning_keys
 from services.intake.reference.repository import CategoryStore, metadata
 from services.intake.reference.values import Category
 
@@ -84,6 +84,11 @@ def load_public_meanings(connection: Connection) -> dict[str, int]:
     latest = load_latest_list(connection)
     listed = CategoryStore.find(connection, latest.categories).values()
     return index_meanings(each for each in listed if latest.includes(each) and each.may_be_public)
+
+
+def load_public_params(connection: Connection) -> dict[str, list[str]]:
+    """Return the parameters of a statement that uses `IS_PUBLIC`."""
+    return {"meanings": list_meaning_keys(load_public_meanings(connection))}
 
 
 def drop_from_list(earlier: Category, uow: UnitOfWork) -> None:

@@ -13,7 +13,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import ListNearbyCases
 from contracts.intake.views.cases import NearbyCase, NearbyCases
-from contracts.vocabulary import Point, Role
+from contracts.vocabulary import VISIBLE_KINDS, Point, Role
 from services.distance import compute_bounding_box
 from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
@@ -22,13 +22,12 @@ from services.intake.case.access.disclosure import (
     hide_unreadable,
     is_kept_from_session,
 )
-from services.intake.case.lifecycle.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle.table import roles_of
 from services.intake.case.model import validation
 from services.intake.case.model.case import Case, copy_fields
 from services.intake.case.model.states import Step
 from services.intake.case.queries.views import build_excerpt
-from services.intake.case.steps.publicity import is_public
+from services.intake.case.steps.publicity import is_public_matter
 from services.intake.case.store import reads
 from services.intake.case.store.merged import count_households
 from services.intake.case.store.reads import Support
@@ -80,7 +79,7 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
         cases: dict[UUID, Case] = {
             each.case_id: _restrict_to_visible(each, principal)
             for each in list_open_near(connection, draft, since=now - LATELY, of_any_kind=takes_calls)
-            if is_public(each, public) or find_disclosure(principal, each) is not None
+            if is_public_matter(each, public) or find_disclosure(principal, each) is not None
             if not _is_unlisted(each) or each.is_reported_by(principal.account)
             if not is_kept_from_session(principal, each)
         }

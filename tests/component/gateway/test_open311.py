@@ -382,6 +382,21 @@ def test_a_key_is_for_reports_alone_and_nobody_elses_token_is_a_key(district: Ce
     assert send(district, api_key=district.token("hotline")).status_code == 403
 
 
+@pytest.mark.parametrize("path", [f"requests/{NUMBER}.json", f"tokens/{NUMBER}.json", "requests.json"])
+def test_a_program_reads_as_itself_only_with_its_key_in_the_header(district: Cell, path: str) -> None:
+    def read_as(key: str) -> Any:
+        assert district.client.get(f"{V2}/{path}", headers={"X-API-Key": key}).status_code == 200
+        return next(
+            each for each in reversed(district.rpc.asked) if each.method == "published_cases"
+        ).context.principal
+
+    program = read_as(a_key(district))
+    assert (program.is_program, program.subject) == (True, build_program_account("city-app").account_id)
+    assert read_as("") is None
+    refused = district.client.get(f"{V2}/{path}", headers={"X-API-Key": district.token("hotline")})
+    assert error_of(refused)[0] == 403
+
+
 def test_a_program_that_reports_without_end_is_slowed_down(district: Cell) -> None:
     answers = [send(district, api_key="qt_guessed") for _ in range(121)]
     assert {each.status_code for each in answers[:-1]} == {403}

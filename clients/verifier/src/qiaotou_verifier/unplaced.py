@@ -1,4 +1,4 @@
-"""Private matters are published at the place `-`, and only their counts by community."""
+"""Cases that are not public are published at the place `-`, and only their counts by community."""
 
 from collections.abc import Iterator, Mapping
 

@@ -11,7 +11,7 @@ from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.danger import DangerStatus
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE
-from contracts.vocabulary import Evidence, Kind, MediaKind, Role, Urgency
+from contracts.vocabulary import VISIBLE_KINDS, Evidence, MediaKind, Role, Urgency
 from services.distance import measure_distance_m
 from services.intake.case.lifecycle.guard_input import (
     CallAttempt,
@@ -61,8 +61,6 @@ MAX_ADDITIONS = 100
 DISSATISFACTIONS_BEFORE_CONFERENCE = 2
 ATTEMPTS, ATTEMPT_DAYS = 3, 2
 REOPENING_PERIOD = timedelta(days=15)
-# What is at a place, and so can be photographed.
-VISIBLE_KINDS = frozenset({Kind.EVENT, Kind.COMPONENT})
 # The reporter has nothing to add: is satisfied or anonymous, or is the grid worker who has settled the matter
 # on the spot, as the resident has confirmed.
 NOTHING_TO_ADD = frozenset({Closure.SATISFIED, Closure.ANONYMOUS, Closure.SELF})

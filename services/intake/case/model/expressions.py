@@ -5,9 +5,11 @@ import sqlalchemy as sa
 from chassis.data.sql import Condition, Expression, equals_any, has_key, inline, is_one_of, json_at, text_at
 from contracts.categories import Flag, Purpose
 from contracts.procedures import PROCEDURES, CaseAudience, Procedure
+from contracts.vocabulary import VISIBLE_KINDS
 from services.danger_order import build_rank
 from services.intake.case.model.states import DUE_BY_DEPARTMENT, UNRESOLVED, By, State
 from services.intake.case.model.tables import cases, waits
+from services.intake.reference.meanings import has_meaning
 
 c = cases.c
 
@@ -78,5 +80,10 @@ IS_PRIVATE = sa.or_(
     ~is_one_of(PROCEDURE, (name for name, rules in PROCEDURES.items() if rules.public)),
     serves(Purpose.WATCH_ALARM),
 )
-# A report without a category may turn out to be private, and what was published cannot be taken back.
-HIDES_PLACE = sa.or_(c.category.is_(None), IS_PRIVATE)
+# The same as `publicity.is_public`, but NULL for a case without a category. It needs `load_public_params`.
+IS_PUBLIC = sa.and_(
+    has_meaning(c.category, MEANING, "meanings"),
+    has_flag(Flag.PUBLISHABLE),
+    is_one_of(c.kind, sorted(VISIBLE_KINDS)),
+    ~IS_PRIVATE,
+)

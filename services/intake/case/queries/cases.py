@@ -446,7 +446,7 @@ def _build_case_view(connection: Connection, found: VisibleCase, principal: Prin
     listed = sum(bool(disclosure) or not each.confidential for each, disclosure in seen)
     # Most readers cannot release a photo, and are spared reading the list.
     is_releaser = bool(found.case.documents) and principal.has(*RELEASERS)
-    is_public = is_releaser and publicity.is_public(found.case, load_public_meanings(connection))
+    is_public = is_releaser and publicity.is_public_matter(found.case, load_public_meanings(connection))
     related = Related(has_followers=followed, caller_follows=follows, is_public=is_public)
     related = urging.add_timing(related, found.case, extras.wait, now)
     view = msgspec.structs.replace(

@@ -11,11 +11,10 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
 from contracts.intake.commands.corrections import AddText, CorrectResult, RemoveEvidence
 from contracts.intake.views.cases import Addition
-from contracts.vocabulary import MediaKind, Point
+from contracts.vocabulary import VISIBLE_KINDS, MediaKind, Point
 from services.distance import measure_distance_m
 from services.intake.case.lifecycle.advancing import Actor, Outcome, advance
 from services.intake.case.lifecycle.guard_input import NewPlace
-from services.intake.case.lifecycle.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step, is_lead
 from services.intake.case.model import validation
 from services.intake.case.model.case import Case, add_documents, filter_new_evidence

@@ -4,14 +4,13 @@ from datetime import datetime
 
 from chassis.principal import Principal, require_account_id
 from chassis.refusal import Forbidden, IllegalTransition, NotFound
-from contracts.categories import Flag
+from contracts.categories import Flag, Purpose
 from contracts.intake.commands.nearby import ReleasePicture, WithdrawPicture
 from contracts.intake.events import CaseFollowingChanged
-from contracts.vocabulary import MediaKind
+from contracts.vocabulary import VISIBLE_KINDS, MediaKind
 from services.intake.case.access.authority import authorize
 from services.intake.case.lifecycle.advancing import Actor, Outcome, advance, build_event
 from services.intake.case.lifecycle.guard_input import Related
-from services.intake.case.lifecycle.guards import VISIBLE_KINDS
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step
 from services.intake.case.lifecycle.table import roles_of
 from services.intake.case.model.case import Case
@@ -24,17 +23,22 @@ PUBLIC_STATES = frozenset(state for state, step in SIX_STEPS.items() if step >= 
 FOLLOWERS = roles_of(Step.SUPPORT, State.CLASSIFIED)
 
 
-def has_public_category(case: Case, categories: Meanings) -> bool:
-    """Return whether a case got its category in the meaning that is public, and while it could be public."""
-    return categories.get(case.classification.category or "") == case.traits.meaning and case.traits.has(
-        Flag.PUBLISHABLE
+def is_public(case: Case, categories: Meanings) -> bool:
+    """Return whether anybody may learn the category and the place of a case. `IS_PUBLIC` is the same in SQL.
+
+    Its category must be on the district's public list, in the meaning that it had when the case got it.
+    """
+    return (
+        categories.get(case.classification.category or "") == case.traits.meaning
+        and case.traits.has(Flag.PUBLISHABLE)
+        and case.classification.kind in VISIBLE_KINDS
+        and not (case.restriction.is_private or case.traits.serves(Purpose.WATCH_ALARM))
     )
 
 
-def is_public(case: Case, categories: Meanings) -> bool:
-    """Return whether a case is visible to the public, given the district's public categories."""
-    is_listed = has_public_category(case, categories) and case.classification.kind in VISIBLE_KINDS
-    return is_listed and case.state in PUBLIC_STATES and not case.restriction.is_private
+def is_public_matter(case: Case, categories: Meanings) -> bool:
+    """Return whether a case is public and accepted, so that neighbours can open and follow it."""
+    return case.state in PUBLIC_STATES and is_public(case, categories)
 
 
 def follow(
@@ -45,7 +49,7 @@ def follow(
     Raises: NotFound, Forbidden, ForeignGrid, IllegalTransition.
     """
     case, account = joined.case, require_account_id(principal)
-    if not is_public(case, categories):
+    if not is_public_matter(case, categories):
         raise NotFound
     authorize(principal, FOLLOWERS, case.access_scope)
     if case.state not in STILL_OPEN:
@@ -87,7 +91,7 @@ def release_picture(
     """
     actor = authorize_actor(case, Step.RELEASE_PICTURE, principal, command.expected_version, now=now)
     row = check_step(
-        case, Step.RELEASE_PICTURE, actor, related=Related(is_public=is_public(case, categories))
+        case, Step.RELEASE_PICTURE, actor, related=Related(is_public=is_public_matter(case, categories))
     )
     photo = next((each for each in case.documents if each.media_id == command.media_id), None)
     is_held = case.privacy.held is not None and command.media_id in case.privacy.held.files

@@ -115,7 +115,8 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     if not context.form_of_staff:
         case = screening.screen_report(_add_files(case, evidence), context.grid.staff if context.grid else ())
     detail = _describe_report(command, case, principal)
-    account = None if command.anonymous else require_account_id(principal)
+    # A program is nobody to protect, and may follow what it has reported.
+    account = None if command.anonymous and not principal.is_program else require_account_id(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     may_join = not command.allowance or command.may_join is True
     if may_join and (joined := context.join(outcome.case, outcome.entries)):

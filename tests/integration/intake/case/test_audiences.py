@@ -124,8 +124,7 @@ def test_a_dispatchers_merge_releases_a_report_only_into_a_repair(intake):
 def test_the_public_learns_neither_kind_nor_place_of_a_danger_to_a_person(intake):
     case = reported(intake, text=BEATEN, category=VIOLENCE, address=FLAT)
     assert list_published_cases(intake.database, q.ListPublishedCases()).items == ()
-    (named,) = list_published_cases(intake.database, q.ListPublishedCases(numbers=(case.number,))).items
-    assert (named.grid, named.community, named.category) == ("", "", None)
+    assert list_published_cases(intake.database, q.ListPublishedCases(numbers=(case.number,))).items == ()
     assert [read_by(intake, case, who) for who in LOCAL] == [{FLAT}, set(), set()]
     assert not any(finds(intake, who, NAME) for who in LOCAL)
 

@@ -133,7 +133,7 @@ def test_open311_lists_a_new_category_only_once_it_is_on_the_public_list(intake:
             sa.text("INSERT INTO public_categories VALUES (2, :codes, now(), gen_random_uuid(), :meanings)"),
             {"codes": json.dumps([BICYCLES]), "meanings": json.dumps({BICYCLES: 1})},
         )
-    assert public() == {lamp.number, bicycle.number}
+    assert public() == {bicycle.number}
 
 
 def test_the_verifier_accepts_the_publication_of_a_district_with_its_own_codes(

@@ -16,9 +16,12 @@ from contracts.intake.queries import GetCase, ListFigureRows, ListPublicMatters,
 from contracts.vocabulary import Kind
 from services.intake import migrations
 from services.intake.case.queries.cases import get_case
+from services.intake.case.steps.publicity import is_public
+from services.intake.case.store.repository import CaseStore
 from services.intake.figures.rows import list_figure_rows
 from services.intake.nearby.queries import list_matters
 from services.intake.publication.queries import list_published_cases
+from services.intake.reference.public_categories import load_public_meanings
 from tests.integration.intake.district import (
     DISPATCHER,
     NEIGHBOUR,
@@ -34,15 +37,16 @@ from tests.integration.intake.running import Intake
 from tests.support.categories import WRONGDOING
 from tests.support.traits import redefine
 
-DISPUTE, ALLOWANCE = "0601", "0804"
+DISPUTE, ALLOWANCE, UNLISTED = "0601", "0804", "0502"
 
 
 @pytest.fixture
 def private(intake: Intake) -> tuple[str, ...]:
-    """Give the numbers of five cases without a public place, beside one archived repair."""
+    """Give the numbers of six cases without a public place, beside one archived repair."""
     _, lamp = next(categories())
     for code, kind in ((DISPUTE, Kind.DISPUTE), (ALLOWANCE, Kind.SERVICE), (WRONGDOING, Kind.SERVICE)):
         intake.tell("registry", (f"category:{code}", redefine(lamp, code=code, parent=code[:2], kind=kind)))
+    intake.tell("registry", (f"category:{UNLISTED}", redefine(lamp, code=UNLISTED, parent="05")))
     archived(intake)
     complaint, overdue = (
         reported(intake, category=WRONGDOING),
@@ -57,6 +61,7 @@ def private(intake: Intake) -> tuple[str, ...]:
         reported(intake, confidential=True),
         reported(intake, category=DISPUTE),
         reported(intake, category=None),
+        reported(intake, category=UNLISTED),
     )
     return tuple(each.number for each in (complaint, overdue, *others))
 
@@ -64,24 +69,26 @@ def private(intake: Intake) -> tuple[str, ...]:
 @pytest.mark.usefixtures("private")
 def test_complaints_and_confidential_reports_count_for_no_place(intake: Intake) -> None:
     names = ("petitions", "reporting", "disputes")
-    assert [found(intake)["*", each][1] for each in names] == [1, 4, 1]
+    assert [found(intake)["*", each][1] for each in names] == [1, 5, 1]
     for scope, group in (("community", "c01"), ("grid", "c01-g01")):
         figures = found(intake, scope)
-        assert [figures[group, each][1] for each in names] == [0, 3, 1]
+        assert [figures[group, each][1] for each in names] == [0, 4, 1]
         assert ("-", "petitions") not in figures
     assert ("ZJJ", "petitions") not in found(intake, "department")
     rows = list_figure_rows(intake.database, ListFigureRows(**PERIOD._asdict())).rows
-    assert sorted(each[1] for each in rows) == [""] * 5 + ["c01"]
+    assert sorted(each[1] for each in rows) == [""] * 6 + ["c01"]
 
 
-def test_open311_lists_no_private_matter_and_gives_only_its_progress(
+def test_open311_and_the_neighbours_know_only_the_cases_that_the_rule_makes_public(
     intake: Intake, private: tuple[str, ...]
 ) -> None:
-    listed = list_published_cases(intake.database, ListPublishedCases()).items
-    assert [(each.category, each.grid) for each in listed] == [("0202", "c01-g01")]
-    named = list_published_cases(intake.database, ListPublishedCases(numbers=private)).items
-    assert [(each.community, each.grid) for each in named] == [("", "")] * 5
-    assert {each.category for each in named} == {None, DISPUTE, ALLOWANCE}
+    (listed,) = list_published_cases(intake.database, ListPublishedCases()).items
+    assert (listed.category, listed.grid) == ("0202", "c01-g01")
+    assert list_published_cases(intake.database, ListPublishedCases(numbers=private)).items == ()
+    with intake.database.reading() as connection:
+        cases, meanings = CaseStore.read(connection, "", {}), load_public_meanings(connection)
+    assert [each.number for each in cases if is_public(each, meanings)] == [listed.number]
+    assert len(list_matters(intake.database, ListPublicMatters()).items) == 1
 
 
 def test_a_publication_without_private_places_still_gives_the_figures(

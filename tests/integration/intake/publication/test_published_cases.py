@@ -1,11 +1,15 @@
 from datetime import timedelta
 from typing import Any
+from uuid import uuid4
 
 import msgspec
+import pytest
 
+from chassis.context import Context
+from chassis.principal import PROGRAM_NAME, Principal
 from contracts.intake.queries import ListPublishedCases
-from contracts.intake.views.cases import PublishedCase
-from services.intake.publication.queries import list_published_cases
+from contracts.intake.views.cases import Channel, PublishedCase
+from services.intake.publication.queries import QUERIES, list_published_cases
 from tests.integration.intake.district import TEXT, closed, reported
 from tests.integration.intake.running import Intake
 
@@ -36,3 +40,22 @@ def test_nothing_that_a_person_wrote_is_published_and_a_closed_case_keeps_its_da
     assert (found.state, found.open, found.updated_at) == ("closed", False, closed_at)
     assert TEXT not in msgspec.json.encode(found).decode()
     assert {"text", "address", "point", "reporter_id"}.isdisjoint(PublishedCase.__struct_fields__)
+
+
+@pytest.mark.parametrize("anonymous", [True, False])
+def test_only_its_program_finds_an_unlisted_case_and_only_by_number(
+    intake: Intake, *, anonymous: bool
+) -> None:
+    own, other = (
+        Principal(subject=str(uuid4()), roles=frozenset({"hotline"}), scope={PROGRAM_NAME: name})
+        for name in "ab"
+    )
+    case = reported(intake, by=own, category=None, channel=Channel.HOTLINE, anonymous=anonymous)
+
+    def find(caller: Principal | None, **asked: Any) -> list[tuple[str, str]]:
+        context = Context(principal=caller, correlation_id="t")
+        found = QUERIES[0].handler(intake.database, context, ListPublishedCases(**asked))
+        return [(each.number, each.grid) for each in found.items]
+
+    assert find(own, numbers=(case.number,)) == find(own, case_ids=(case.case_id,)) == [(case.number, "")]
+    assert find(own) == find(other, numbers=(case.number,)) == find(None, numbers=(case.number,)) == []

@@ -117,7 +117,7 @@ def test_a_step_beside_the_loop_is_offered_to_exactly_those_who_can_take_it(step
     for state in State:
         case = a_case_for_step(step, state)
         related = urging.add_timing(
-            Related(is_public=publicity.is_public(case, {LAMP.code: 1})), case, None, LATER
+            Related(is_public=publicity.is_public_matter(case, {LAMP.code: 1})), case, None, LATER
         )
         for who in (*EVERYBODY, FOREIGN_WORKER, HOTLINE):
             actions = list_actions(case, who, related, now=LATER) + list_procedure_actions(case, who)
