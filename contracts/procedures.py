@@ -177,6 +177,11 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
         return self.rules.audience is CaseAudience.HIDDEN
 
     @property
+    def is_nameless(self) -> bool:
+        """Whether even messages to staff may give only the case's number."""
+        return self.confidential or self.is_hidden
+
+    @property
     def is_private(self) -> bool:
         """Whether the case is confidential, or not known to be an ordinary repair."""
         return self.confidential or not self.rules.public

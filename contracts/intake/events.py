@@ -11,7 +11,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.procedures import Finding, Restriction
+from contracts.procedures import Restriction
 from contracts.vocabulary import Building, Card, Evidence, Kind, LawfulChannel, RefusalReason, Role, Urgency
 
 
@@ -140,7 +140,6 @@ class CaseReported(WordsEvent, frozen=True, kw_only=True):
     reported_by: str
     occurred_at: datetime
     evidence: tuple[Evidence, ...] = ()
-    confidential: bool = False
     suspected: bool = False
     by_guest: bool = False
     in_flood: bool = False
@@ -163,7 +162,6 @@ class CaseReporterAnswered(WordsEvent, frozen=True, kw_only=True):
     evidence: tuple[Evidence, ...] = ()
     lead: str | None = None
     co_handlers: tuple[str, ...] = ()
-    confidential: bool = False
 
 
 class CaseDepartmentAsked(OpenCaseEvent, frozen=True, kw_only=True):
@@ -187,16 +185,12 @@ class CaseProceeded(OpenCaseEvent, frozen=True, kw_only=True):
     """办理进展: an application, a mediation or a petition has news for its reporter; `news` says what kind.
 
     Opening a mediation signs for the order. Then `department` is the lead, and `signed_by` the account.
-    After a correction, `new_finding` is the conclusion and `concluded_by` its department, unless the case is
-    confidential.
     """
 
     type: ClassVar[str] = "intake.case.proceeded.v1"
     news: str = ""
     department: str | UnsetType = UNSET
     signed_by: UUID | UnsetType = UNSET
-    new_finding: Finding | UnsetType = UNSET
-    concluded_by: str | UnsetType = UNSET
 
 
 class PartyNews(StrEnum):
@@ -229,14 +223,13 @@ class CaseTextAdded(WordsEvent, frozen=True, kw_only=True):
     """补充说明: text was added to the report; `state` is unchanged.
 
     `suspected` is true if the new text suggests a danger to life and has not become a report of its own. Text
-    added to a `confidential` report reaches the department and the grid worker only through the dispatcher.
+    added to a confidential report reaches the department and the grid worker only through the dispatcher.
     """
 
     type: ClassVar[str] = "intake.case.text_added.v1"
     state: str
     lead: str | None = None
     suspected: bool = False
-    confidential: bool = False
 
 
 class CaseDangerConfirmed(OpenCaseEvent, frozen=True, kw_only=True):
@@ -489,7 +482,6 @@ class CaseConfidentialityChanged(OpenCaseEvent, frozen=True, kw_only=True):
     """
 
     type: ClassVar[str] = "intake.case.confidentiality_changed.v1"
-    confidential: bool
     lead: str | None = None
     co_handlers: tuple[str, ...] = ()
     cause: ReadersChange | UnsetType = UNSET
@@ -579,14 +571,10 @@ class CaseResumed(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """反馈: the department has handed in its result, which the `next_roles` may check.
-
-    `finding` is the conclusion, if the department has recorded one and the case is not confidential.
-    """
+    """反馈: the department has handed in its result, which the `next_roles` may check."""
 
     type: ClassVar[str] = "intake.case.answered.v1"
     department: str
-    finding: Finding | UnsetType = UNSET
     next_roles: tuple[Role, ...] | UnsetType = UNSET
 
 
@@ -594,12 +582,11 @@ class CaseChecked(AcceptedCaseEvent, frozen=True, kw_only=True):
     """核查通过: the check passed, and the return visit 回访 is next.
 
     The roles in `next_roles` may make the return visit. If `next_roles` is empty, a clerk makes it, or a
-    dispatcher if the case is `confidential`.
+    dispatcher if the case is confidential.
     """
 
     type: ClassVar[str] = "intake.case.checked.v1"
     checked_by: UUID
-    confidential: bool = False
     next_roles: tuple[Role, ...] | UnsetType = UNSET
 
 

@@ -57,7 +57,8 @@ _CONVERSIONS = (
         "intake.case.",
         "restriction",
         """'restriction', jsonb_build_object('procedure', infer_legacy_traits(
-            data ->> 'category', data ->> 'kind', data ->> 'urgency', '') -> 'procedure')""",
+            data ->> 'category', data ->> 'kind', data ->> 'urgency', '') -> 'procedure',
+            'confidential', coalesce(data -> 'confidential', 'false'))""",
     ),
     # An order's event without a restriction was read as public. A complaint's must not be.
     (

@@ -22,7 +22,6 @@ CODES = {
     "community",
     "community_after",
     "community_before",
-    "concluded_by",
     "department",
     "founded",
     "from_community",

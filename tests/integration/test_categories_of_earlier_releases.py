@@ -16,7 +16,7 @@ from chassis.data.migrate import migrate
 from contracts import envelope
 from contracts.categories import Purpose, Traits
 from contracts.dispatch.events import WorkOrderOffered
-from contracts.intake.events import CaseClassified
+from contracts.intake.events import CaseClassified, CaseReported
 from contracts.procedures import UNRESTRICTED, Procedure, Restriction
 from contracts.registry.events import CategoryDefined
 from ops.servers.databases import Databases
@@ -36,7 +36,12 @@ BEFORE = {"registry": "0090", "intake": "0061", "dispatch": "0019", "governance"
 STANDARD = [each for each in load_standard_categories().values() if not each.is_group]
 CODES = [{"code": each} for each in ("0202", "0299", "0601", "0701", "0702", "0804")]
 COMPLAINT = Restriction(procedure=Procedure.COMPLAINT)
-NAMES = "INSERT INTO category (code, name_zh, name_en) VALUES (:code, '某类', 'some')"
+NAMES = """
+WITH named AS (INSERT INTO category (code, name_zh, name_en) VALUES (:code, '某类', 'some')),
+subject AS (INSERT INTO case_subject (case_id, confidential) VALUES (gen_random_uuid(), false) RETURNING *)
+INSERT INTO message (message_id, event_id, person, template, case_id, number, category, at)
+SELECT case_id, case_id, case_id, 'case.closed', case_id, '1', :code, now() FROM subject
+"""
 AGENDA = """
 INSERT INTO agenda_item (id, case_id, number, category, community, cycle, conference, escalated_at, state,
     emitted, version)
@@ -114,7 +119,11 @@ def read_all[T](database: Database, table: str, kind: type[T]) -> list[T]:
 @pytest.mark.parametrize(
     ("service", "insert", "select"),
     [
-        ("notify", NAMES, "SELECT code FROM category WHERE meaning = 1 AND is_complaint"),
+        (
+            "notify",
+            NAMES,
+            "SELECT category FROM message JOIN case_subject USING (case_id) WHERE confidential",
+        ),
         ("governance", AGENDA, "SELECT category FROM agenda_item WHERE is_complaint"),
     ],
     ids=["notify", "governance"],
@@ -176,6 +185,15 @@ def test_a_complaint_that_waits_or_is_parked_stays_private(upgrade: Upgrade, ser
             ("0202", False): UNRESTRICTED,
             ("0702", True): UNRESTRICTED,
         }
+
+
+def test_a_confidential_report_that_waits_stays_confidential(upgrade: Upgrade) -> None:
+    stored = as_stored(a_fact(CaseReported), "restriction")
+    body = stored["body"].replace(b'"channel"', b'"confidential": true, "channel"')
+    (found,) = read_all(
+        upgrade("notify", (WAITING, [stored | {"body": body}])), "inbox_waiting", CaseReported
+    )
+    assert found.restriction == Restriction(confidential=True)
 
 
 def test_dispatch_sends_a_complaint_again_but_nothing_to_departments_or_from_before_a_restore(

@@ -72,14 +72,14 @@ def _get_requested_kinds(query: ListMessages) -> About:
 
 
 def preview_texts(database: Database, principal: Principal, _query: PreviewTexts) -> TextPreviews:
-    """Return every message text, filled in with the latest case unless confidential. Raises: Forbidden."""
+    """Return every message text, filled in with the latest case unless private. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
         case_id, number, code = repository.find_latest_case(connection) or _NO_CASE
         category = load_categories(connection, [code]).get(code)
         subject = repository.load_subjects(connection, [case_id]).get(case_id)
-    if subject is not None and subject.confidential:
+    if subject is not None and (subject.confidential or subject.private is not False):
         number, category, subject = _NO_CASE[1], None, None
     # An operator may not know the exact place of a case.
     subject = subject and replace(subject, building=None)

@@ -54,7 +54,7 @@ circles = sa.Table(
     sa.Column("submitter", sa.UUID),
 )
 
-# Read when a message is shown, so that marking a case confidential also covers its earlier messages.
+# Read when a message is shown, so that a case that becomes private is not named in its earlier messages.
 subjects = sa.Table(
     "case_subject",
     metadata,
@@ -65,24 +65,26 @@ subjects = sa.Table(
     sa.Column("grid", sa.Text),
     sa.Column("reported_at", _TIME),
     sa.Column("meanings", JSONB, nullable=False, server_default="{}"),
+    sa.Column("private", sa.Boolean),
 )
 
 _SAVE_SUBJECTS = """
-INSERT INTO case_subject (case_id, building, grid, confidential, reported_at, danger_kind, meanings)
-SELECT case_id, building, grid, confidential, reported_at, danger_kind, meanings
+INSERT INTO case_subject (case_id, building, grid, confidential, reported_at, danger_kind, meanings, private)
+SELECT case_id, building, grid, confidential, reported_at, danger_kind, meanings, private
 FROM json_to_recordset(%(rows)s::json) AS given (
     case_id uuid, building jsonb, grid text, confidential boolean, reported_at timestamptz, danger_kind text,
-    meanings jsonb
+    meanings jsonb, private boolean
 )
 ON CONFLICT (case_id) DO UPDATE
-SET building = EXCLUDED.building, grid = CASE WHEN case_subject.grid = '' THEN '' ELSE EXCLUDED.grid END,
+SET building = CASE WHEN case_subject.grid = '' THEN NULL ELSE EXCLUDED.building END,
+    grid = CASE WHEN case_subject.grid = '' THEN '' ELSE EXCLUDED.grid END,
     confidential = coalesce(EXCLUDED.confidential, case_subject.confidential),
     reported_at = coalesce(EXCLUDED.reported_at, case_subject.reported_at),
     danger_kind = coalesce(EXCLUDED.danger_kind, case_subject.danger_kind),
-    meanings = case_subject.meanings || EXCLUDED.meanings
+    meanings = case_subject.meanings || EXCLUDED.meanings, private = EXCLUDED.private
 """
 _SUBJECTS = """
-SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind, meanings
+SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind, meanings, private
 FROM case_subject LEFT JOIN grid ON grid.code = case_subject.grid WHERE case_id = ANY(%(ids)s)
 """
 # The inbox applies each event once; `ON CONFLICT` also covers events replayed by hand. Only people whom a

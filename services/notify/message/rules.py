@@ -102,7 +102,7 @@ def _is_danger_sent_back(event: NotifiedEvent) -> bool:
 
 
 def _is_confidential(event: NotifiedEvent) -> bool:
-    return getattr(event, "confidential", False)
+    return event.restriction.confidential
 
 
 def _is_not_confidential(event: NotifiedEvent) -> bool:
@@ -184,13 +184,13 @@ def _adds_a_danger(event: NotifiedEvent) -> bool:
 def _make_added_text_condition(*states: str) -> Callable[[NotifiedEvent], bool]:
     """Return the condition that text was added to an ordinary case in one of these states."""
     return lambda event: (
-        isinstance(event, intake.CaseTextAdded) and event.state in states and not event.confidential
+        isinstance(event, intake.CaseTextAdded) and event.state in states and not _is_confidential(event)
     )
 
 
 def _is_added_in_confidence(event: NotifiedEvent) -> bool:
     """Return whether only dispatchers can read the added text, and the case is not already at their desk."""
-    return isinstance(event, intake.CaseTextAdded) and event.confidential and event.state != "reported"
+    return isinstance(event, intake.CaseTextAdded) and _is_confidential(event) and event.state != "reported"
 
 
 def _is_first_urging(event: NotifiedEvent) -> bool:
@@ -600,7 +600,7 @@ def _get_next_roles(event: NotifiedEvent) -> tuple[Role, ...]:
     if isinstance(event, intake.CaseAnswered | intake.CaseChecked) and event.next_roles:
         return event.next_roles
     if isinstance(event, intake.CaseChecked):
-        return (Role.DISPATCHER if event.confidential else Role.CLERK,)
+        return (Role.DISPATCHER if _is_confidential(event) else event.restriction.rules.caller,)
     return (event.restriction.rules.verifier,)
 
 

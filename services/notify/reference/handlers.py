@@ -2,7 +2,6 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import on
-from contracts.procedures import Procedure
 from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefined, RollAnswered, Tier
 from contracts.vocabulary import Name
 from services.notify.reference.relations import Account
@@ -32,9 +31,8 @@ def mirror_account(event: AccountOpened, uow: UnitOfWork) -> None:
 
 def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
     """Store the names of a category."""
-    store, traits = uow.store(CategoryStore), event.traits
-    is_complaint = traits.procedure is Procedure.COMPLAINT
-    new = Category(event.code, event.name_zh, event.name_en, is_complaint, traits.meaning)
+    store = uow.store(CategoryStore)
+    new = Category(event.code, event.name_zh, event.name_en, event.traits.meaning)
     known = store.get(event.code)
     store.put(event.code, new if known is None else known.redefine(new))
 

@@ -43,7 +43,6 @@ categories = sa.Table(
     sa.Column("code", sa.Text, primary_key=True),
     sa.Column("name_zh", sa.Text, nullable=False),
     sa.Column("name_en", sa.Text, nullable=False),
-    sa.Column("is_complaint", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("meaning", sa.Integer, nullable=False, server_default="1"),
     sa.Column("earlier", JSONB, nullable=False, server_default="[]"),
 )
@@ -113,7 +112,6 @@ class Category(msgspec.Struct, frozen=True):
     code: str
     name_zh: str
     name_en: str
-    is_complaint: bool = False
     meaning: int = 1
     earlier: tuple[Category, ...] = ()
 

@@ -517,16 +517,17 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     MatterTemplate.MEETING_CALLED_OFF: Text(
         "The joint conference was called off.", "原定的联席会议不再召开。"
     ),
+    # A dispute is private, so these do not say what they are about.
     MatterTemplate.MEDIATION_MEETING: Text(
-        "A meeting of a mediation in which you take part has been recorded.",
-        "您参加的调解新记录了一次会谈，请打开查看。",
+        "There is a new record in a matter that concerns you. Please open it.",
+        "与您有关的一件事有新的记录，请打开查看。",
     ),
     MatterTemplate.MEDIATION_AGREEMENT: Text(
-        "The agreement of your mediation is on record. Please read it, and tell the mediator of any mistake.",
-        "您参加的调解已登记协议，请打开核对；内容有出入的，请告诉调解员。",
+        "A matter that concerns you has a result. Please read it, and tell the staff of any mistake.",
+        "与您有关的一件事已有结果，请打开核对；内容有出入的，请告诉经办人。",
     ),
     MatterTemplate.MEDIATION_BROKEN: Text(
-        "The agreement of your mediation has been recorded as not kept. If you disagree, tell the mediator.",
-        "经回访，您参加的调解已登记为协议未履行，将再次调解；有不同意见的，请告诉调解员。",
+        "In a matter that concerns you, a promise is recorded as not kept. If you disagree, tell the staff.",
+        "与您有关的一件事，约定已登记为未履行，请打开查看；有不同意见的，请告诉经办人。",
     ),
 }

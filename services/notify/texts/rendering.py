@@ -62,13 +62,14 @@ def name_case(
     """Return a case's place and category, as far as they are known and the reader may know them.
 
     Staff have many similar cases, so they also get the end of the case number. Returns None if only the
-    number may be given, because the case is confidential or its confidentiality is unknown.
+    number may be given, as it is for a case whose restriction is unknown. A resident gets only the number of
+    any private matter, because the family may read her phone.
     """
     if subject is None or subject.confidential is not False:
         return None
-    category = category and category.find_meaning(subject.meanings.get(category.code, 1))
-    if category and category.is_complaint:
+    if template in _FOR_RESIDENTS and subject.private is not False:
         return None
+    category = category and category.find_meaning(subject.meanings.get(category.code, 1))
     parts = [
         each
         for each in (_describe_place(template, subject), _describe_matter(template, subject, category))
@@ -115,7 +116,7 @@ def render_text(
     if isinstance(template, VoteTemplate):
         return VOTE_TEXTS[template]
     subject = Text(number, number) if name is None else Text(f"“{name.en}”", f"“{name.zh}”")
-    return render(template, subject, figures or {}, is_confidential=name is None)
+    return render(template, subject, figures or {}, is_named=name is not None)
 
 
 def render_news(
@@ -124,5 +125,5 @@ def render_news(
     """Render a message without the name of its case, to stand under a title."""
     if not isinstance(template, Template):
         return render_text(template, number="", name=None, figures=figures)
-    text = render(template, Text("", ""), figures or {}, is_confidential=not is_named)
+    text = render(template, Text("", ""), figures or {}, is_named=is_named)
     return Text(_GAP.sub("", text.en), text.zh)

@@ -431,8 +431,8 @@ CATALOGUE: dict[Template, Text] = {
         "您的事项{subject}有新的进展，请打开查看，或到服务中心询问。",
     ),
     Template.PAPERS_MISSING: Text(
-        "Your application {subject} lacks papers. Please send photos, or bring them to the service centre.",
-        "您的申请{subject}还缺材料，请打开查看并拍照补交，或送到服务中心。",
+        "Your case {subject} lacks papers. Please send photos, or bring them to the service centre.",
+        "您的事项{subject}还缺材料，请打开查看并拍照补交，或送到服务中心。",
     ),
     Template.PAPERS_TO_CHECK: Text(
         "A resident has sent the application {subject}, or papers for it. Please check them.",

@@ -7,17 +7,15 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 
 from chassis.local_time import SHANGHAI
-from chassis.principal import COMMUNITY_WORK
 from contracts.dispatch import events as dispatch
 from contracts.intake import events as intake
-from contracts.procedures import UNRESTRICTED, Finding
+from contracts.procedures import UNRESTRICTED
 from contracts.text import Text
 from contracts.vocabulary import DeadlineReason
 from services.notify.texts import procedures
 from services.notify.texts.templates import CATALOGUE, Template
 
 _DUE = "due_at_s"
-_REVERSALS = (intake.CONCLUSION_CORRECTED, intake.CERTIFICATE_VOIDED)
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 # By the template and the name of a figure that the message has.
@@ -61,16 +59,12 @@ def extract_figures(event: object) -> dict[str, int] | None:
     """Return the figures that choose and fill the variants of an event's messages."""
     figures = _extract_details(event)
     procedure = (getattr(event, "restriction", None) or UNRESTRICTED).procedure
-    return {**(figures or {}), procedure.value: 1} if procedure in procedures.NAMES else figures
+    return {**(figures or {}), procedure.value: 1} if procedure in procedures.OWN_TEXTS else figures
 
 
 def _extract_details(event: object) -> dict[str, int] | None:
-    if isinstance(event, intake.CaseAnswered):
-        return _name_finding(event.finding or None, event.department) or None
-    if isinstance(event, intake.CaseProceeded) and event.news in _REVERSALS:
-        return {event.news: 1, **_name_finding(event.new_finding or None, event.concluded_by or "")}
-    if isinstance(event, intake.CaseCancelled) and event.cause in intake.DISCONTINUATIONS:
-        return {Finding.DISCONTINUED.value: 1}
+    if isinstance(event, intake.CaseProceeded) and event.news == intake.CONCLUSION_CORRECTED:
+        return {event.news: 1}
     if isinstance(event, dispatch.WorkOrderOffered) and (Template.ORDER_OFFERED, event.reason) in VARIANTS:
         return {event.reason.value: event.cycle}
     if isinstance(
@@ -78,12 +72,6 @@ def _extract_details(event: object) -> dict[str, int] | None:
     ):
         return {_DUE: int(event.due_at.timestamp())}
     return None
-
-
-def _name_finding(finding: Finding | None, department: str) -> dict[str, int]:
-    if finding is Finding.REFUSED and department == COMMUNITY_WORK:
-        return {procedures.REFUSED_LOCALLY: 1}
-    return {} if finding is None else {finding.value: 1}
 
 
 def format_moment(at: datetime) -> Text:
@@ -94,13 +82,11 @@ def format_moment(at: datetime) -> Text:
     )
 
 
-def render(
-    template: Template, subject: Text, figures: Mapping[str, int | str], *, is_confidential: bool = False
-) -> Text:
+def render(template: Template, subject: Text, figures: Mapping[str, int | str], *, is_named: bool) -> Text:
     """Return a message's text in both languages."""
     variants = (VARIANTS[template, name] for name in figures if (template, name) in VARIANTS)
     usual = next(variants, CATALOGUE[template])
-    text = procedures.reword(usual, template, figures, is_confidential=is_confidential)
+    text = procedures.reword(usual, template, figures, is_named=is_named)
     due = format_moment(datetime.fromtimestamp(int(figures.get(_DUE, 0)), UTC))
     return Text(
         text.en.format(subject=subject.en, due=due.en), text.zh.format(subject=subject.zh, due=due.zh)

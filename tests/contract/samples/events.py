@@ -186,7 +186,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseUrged(**_CASE, role="reporter", first_today=True, lead="CGJ"),
     intake.CaseResultTimeRuled(**_CASE, order_id=ORDER, answered_at=AT),
     intake.CasePictureChanged(**_CASE, released=True),
-    intake.CaseConfidentialityChanged(**_CASE, confidential=True, lead="CGJ"),
+    intake.CaseConfidentialityChanged(**_CASE, lead="CGJ"),
     intake.CaseRedacted(**_CASE, lead="CGJ"),
     intake.CaseAbsenceNoted(**_CASE, news=intake.AbsenceNews.DIED, lead="MZJ", for_window=True),
     intake.CaseHandedOver(**_CASE, to=WORKER),

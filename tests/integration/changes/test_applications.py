@@ -64,7 +64,7 @@ def test_the_window_ends_the_application_of_a_dead_applicant_and_asks_for_no_pap
     }
     assert check(world, case_id, ending) == "cancelled"
     assert world.get(daughter, f"/cases/{case_id}")["cancelled_for"] == "applicant_died"
-    assert "已终止办理" in read_messages(world, daughter)[0]
+    assert "已有结果" in read_messages(world, daughter)[0]
     world.apply(Change.DEATH_UNDONE, [mother], {})
     world.post(daughter, f"/cases/{case_id}/restoration", {"reason": "登记有误，母亲健在。"})
     assert check(world, case_id, {"received": PAPERS}) == "classified"
@@ -99,14 +99,14 @@ def test_an_application_follows_the_building_to_which_its_applicant_has_moved(
     assert world.get(CLERK, "/applications")["items"] == []
 
 
-def test_a_corrected_decision_is_told_as_plainly_as_the_first(world, daughter, case_id):
+def test_a_corrected_decision_is_told_as_a_correction(world, daughter, case_id):
     check(world, case_id, {"received": PAPERS})
     conclude(world, case_id, {"finding": "refused", "text": "户籍不在本区。"})
-    assert "未获批准" in read_messages(world, daughter)[0]
+    assert "已有结果" in read_messages(world, daughter)[0]
     conclude(world, case_id, APPROVAL)
     latest = read_messages(world, daughter)[0]
     assert "已更正" in latest
-    assert "已批准" in latest
+    assert "批准" not in latest
 
 
 def test_she_is_shown_her_open_or_approved_application_in_place_of_a_second(world, mother, daughter, case_id):

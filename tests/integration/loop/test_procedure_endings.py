@@ -102,7 +102,7 @@ def agree(desk, case):
     return case
 
 
-def test_a_refusal_stands_and_names_the_way_of_appeal(desk):
+def test_a_refusal_stands_and_its_message_leads_to_the_way_of_appeal(desk):
     case = refuse(desk)
     assert "record_dissatisfied" not in {each["step"] for each in desk.get(CLERK, case)["actions"]}
     closed = desk.post(CLERK, f"{case}/visits/dissatisfied", UNHAPPY)
@@ -111,8 +111,8 @@ def test_a_refusal_stands_and_names_the_way_of_appeal(desk):
     with pytest.raises(RefusedError, match="409 conflict"):
         desk.post("inspector", f"{case}/reopening", {"reason": UNHAPPY["reason"]})
     messages = told(desk, REPORTER, case)
-    assert all("您的申请" in each for each in messages)
-    assert sum("未获批准" in each and "行政复议" in each for each in messages) == 1
+    assert all(closed["number"] in each and "申请" not in each for each in messages)
+    assert sum("结果和后续途径" in each for each in messages) == 1
 
 
 def test_a_refused_applicant_can_apply_again_at_once(desk):
@@ -136,7 +136,7 @@ def test_a_dissatisfied_petitioner_is_left_with_a_review_and_the_bureau_with_no_
     closed = desk.post(DISPATCHER, f"{case}/visits/dissatisfied", UNHAPPY)
     assert (closed["state"], len(limits(desk, case))) == ("closed", 1)
     assert "request_petition_review" in str(desk.get(DISPATCHER, f"{case}/proceeding")["actions"])
-    assert any("复查" in each for each in told(desk, REPORTER, case))
+    assert any("后续途径" in each for each in told(desk, REPORTER, case))
 
 
 def test_a_broken_agreement_is_mediated_again_with_the_whole_limit(desk):
@@ -144,7 +144,7 @@ def test_a_broken_agreement_is_mediated_again_with_the_whole_limit(desk):
     desk.post(CLERK, f"{case}/follow-up", {"holds": False, "text": "还是天天拍球。"})
     (_, first_due), (reason, due) = limits(desk, case)
     assert (reason, due >= first_due) == ("reopening", True)
-    assert "再次调解" in told(desk, REPORTER, case)[-1]
+    assert "继续办理" in told(desk, REPORTER, case)[-1]
     assert "再次调解" in told(desk, desk.get(COMMITTEE, "/me")["account"]["account_id"], case)[-1]
     assert seen_by(desk, OTHER, case).broken_terms == TERMS
     assert "rework" not in str(desk.get(CLERK, f"{agree(desk, case)}/timeline"))
@@ -190,7 +190,7 @@ def test_the_other_party_learns_of_meetings_and_the_agreement_but_reads_no_other
     assert (seen_by(desk, OTHER, case), told(desk, OTHER, case)) == (None, [])
     agree(desk, meet(desk, case))
     view, (meeting, agreement) = seen_by(desk, OTHER, case), told(desk, OTHER, case)
-    assert ("会谈" in meeting, "协议" in agreement) == (True, True)
+    assert ("记录" in meeting, "结果" in agreement, "调解" in meeting + agreement) == (True, True, False)
     messages = list_messages(desk.cell.databases["notify"], resident(OTHER), ListMessages(everything=True))
     assert messages.items[0].path == f"/mediations/{id_of(case)}"
     assert (view.conclusion_text, len(view.proceeding.mediation.meetings)) == (TERMS, 1)

@@ -8,7 +8,7 @@ from contracts.dispatch import events as dispatch
 from contracts.dispatch.events import WorkOrderEvent
 from contracts.intake import events as intake
 from contracts.intake.events import CaseEvent
-from contracts.procedures import UNRESTRICTED
+from contracts.procedures import UNRESTRICTED, Restriction
 from contracts.vocabulary import Card, Kind, LawfulChannel, RefusalReason, Role, SuspensionReason, Urgency
 from services.notify.message.followers import CaseFollowers
 from services.notify.message.message import Note, build_notes
@@ -24,6 +24,7 @@ AT = datetime(2012, 6, 18, 1, 2, 3, tzinfo=UTC)
 REPORTER, WORKER, CLERK, OTHER_CLERK = (UUID(int=i) for i in range(1, 5))
 DISPATCHER, ARCHIVIST, OFFICER, CO_OFFICER = (UUID(int=i) for i in range(5, 9))
 SUPPORTER, COLLEAGUE = UUID(int=9), UUID(int=10)
+CONFIDENTIAL = Restriction(confidential=True)
 CIRCLE = CaseFollowers(REPORTER, (SUPPORTER,))
 
 DISTRICT: dict[Relation, tuple[UUID, ...]] = {
@@ -70,7 +71,7 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     intake.CaseUrged: {"role": "reporter", "first_today": True, "lead": "CGJ"},
     intake.CaseResultTimeRuled: {"order_id": UUID(int=7), "answered_at": AT},
     intake.CasePictureChanged: {"released": True},
-    intake.CaseConfidentialityChanged: {"confidential": True},
+    intake.CaseConfidentialityChanged: {"restriction": CONFIDENTIAL},
     intake.CaseHandedOver: {"to": COLLEAGUE},
     intake.CaseDangerConfirmed: {"lead": "CGJ", "alerted": False},
     intake.CaseDangerStated: {"in_danger": True},

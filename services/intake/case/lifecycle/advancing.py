@@ -205,14 +205,10 @@ def _build_entry(
 def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Values) -> CaseEvent:
     """Build an event from the fields common to all case events and its own `event_fields`."""
     make = cast("Callable[..., CaseEvent]", emits)
-    if hasattr(emits, "confidential"):
-        event_fields = {**event_fields, "confidential": case.confidential}
     if hasattr(emits, "danger_kind") and case.danger.is_active and not case.confidential:
         event_fields = {**event_fields, "danger_kind": case.current_alarm.kind or UNSET}
     if hasattr(emits, "next_roles"):
         event_fields = {**event_fields, "next_roles": tuple(map(Role, list_next_roles(case)))}
-    if hasattr(emits, "finding") and case.conclusion is not None and not case.confidential:
-        event_fields = {**event_fields, "finding": case.conclusion.finding}
     if case.work.city_due_at and issubclass(emits, CaseClassified | CaseReworked | CaseReopened):
         event_fields = {**event_fields, "city_due_at": case.work.city_due_at}
     # A repair that goes out while its danger is only suspected is ordinary work for its department.

@@ -3,7 +3,6 @@
 from msgspec.structs import replace
 
 from chassis.principal import Principal
-from contracts.intake.events import CONCLUSION_CORRECTED
 from contracts.intake.views.applications import Application
 from contracts.intake.views.mediation import Mediation
 from contracts.intake.views.petitions import Petition
@@ -45,14 +44,6 @@ def add_worker(case: Case, principal: Principal) -> Case:
     roles = {*case.interests.worker_roles, *(each for each in STAFF if principal.has(each))}
     interests = replace(case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles)))
     return case.with_changes(interests=interests)
-
-
-def describe_correction(case: Case, conclusion: Conclusion) -> dict[str, object]:
-    """Return the fields of the event that tells the reporter of a corrected conclusion."""
-    fields: dict[str, object] = {"news": CONCLUSION_CORRECTED}
-    if not case.confidential:
-        fields |= {"new_finding": conclusion.finding, "concluded_by": conclusion.department}
-    return fields
 
 
 def clear_outdated(before: Case, after: Case) -> Case:

@@ -10,6 +10,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.commands.cases import AddEvidence, CorrectPlace
 from contracts.intake.commands.corrections import AddText, CorrectResult, RemoveEvidence
+from contracts.intake.events import CONCLUSION_CORRECTED
 from contracts.intake.views.cases import Addition
 from contracts.vocabulary import VISIBLE_KINDS, MediaKind, Point
 from services.distance import measure_distance_m
@@ -18,7 +19,7 @@ from services.intake.case.lifecycle.guard_input import NewPlace
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step, is_lead
 from services.intake.case.model import validation
 from services.intake.case.model.case import Case, add_documents, filter_new_evidence
-from services.intake.case.model.proceeding import add_worker, describe_correction, get_record
+from services.intake.case.model.proceeding import add_worker, get_record
 from services.intake.case.model.states import By, Step
 from services.intake.case.model.values import Document, Stage
 from services.intake.case.steps import alarms
@@ -144,7 +145,6 @@ def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Re
             "state": case.state,
             "lead": case.work.lead,
             "suspected": recognised is not None,
-            "confidential": case.confidential,
         },
     )
 
@@ -177,7 +177,7 @@ def correct_result(case: Case, command: CorrectResult, principal: Principal, *, 
             actor,
             changes={"documents": documents, "proceeding": replace(get_record(case), conclusion=conclusion)},
             detail=detail | {"finding": conclusion.finding.value},
-            event_fields=describe_correction(case, conclusion),
+            event_fields={"news": CONCLUSION_CORRECTED},
         )
         return outcome._replace(entries=(replace(outcome.entries[0], step=Step.CONCLUDE),))
     return advance(case, row, actor, changes={"documents": documents}, detail=detail)

@@ -10,13 +10,14 @@ from contracts.intake.events import (
     CaseCategoryCorrected,
     CaseClassified,
     CaseConfidentialityChanged,
+    CaseEvent,
     ReadersChange,
 )
 from services.intake.case.lifecycle.advancing import Outcome, build_event
 from services.intake.case.model.case import Case
 from services.intake.case.steps.screening import screen_step
 
-# Dispatch takes an order's restriction from these.
+# Dispatch takes an order's restriction from these. Notify takes it from every event.
 _RESTRICTING = (CaseClassified, CaseCategoryCorrected, CaseConfidentialityChanged)
 # Most steps change none of these, and are spared the rest.
 _DECISIVE = attrgetter(
@@ -34,10 +35,11 @@ def update_readers(
     restriction = case.restriction
     if case is not step.case:
         events = tuple(replace(each, restriction=restriction) for each in events)
-    is_told = any(isinstance(each, _RESTRICTING) and each.restriction == restriction for each in events)
+    telling = CaseEvent if case.work.lead is None else _RESTRICTING
+    is_told = any(isinstance(each, telling) and each.restriction == restriction for each in events)
     if case.may_accuse_unread and not (before.may_accuse_unread or case.confidential):
         cause = ReadersChange.WORDS_HELD
-    elif case.work.lead is not None and restriction != before.restriction and not is_told:
+    elif restriction != before.restriction and not is_told:
         cause = ReadersChange.AUDIENCE
     else:
         return step._replace(case=case, events=events)

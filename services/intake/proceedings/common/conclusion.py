@@ -10,6 +10,7 @@ from chassis.principal import Principal
 from chassis.refusal import IllegalTransition, Invalid, Refusal
 from contracts.intake.commands.cases import FailCheck, PassCheck, RecordSatisfied
 from contracts.intake.commands.proceedings import MAX_REFERENCE_LENGTH, ConcludeCase, FollowUpCase
+from contracts.intake.events import CONCLUSION_CORRECTED
 from contracts.intake.views.cases import CaseAction
 from contracts.intake.views.proceedings import Conclusion
 from contracts.procedures import AGREEMENTS, Finding
@@ -25,7 +26,7 @@ from services.intake.case.lifecycle.permissions import (
 from services.intake.case.model import validation
 from services.intake.case.model.absence import is_reporter_absent
 from services.intake.case.model.case import Case, add_documents
-from services.intake.case.model.proceeding import add_worker, describe_correction, get_record
+from services.intake.case.model.proceeding import add_worker, get_record
 from services.intake.case.model.states import SIX_STEPS, By, State, Step
 from services.intake.case.model.values import Stage
 from services.intake.case.steps import checking, return_visit
@@ -82,8 +83,9 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
     is_answered = SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
     documents = add_documents(case, evidence if is_answered else (), Stage.RESULT)
     changes = {"proceeding": record, "documents": documents}
-    news = describe_correction(case, conclusion)
-    return advance(case, row, actor, changes=changes, detail=detail, event_fields=news)
+    return advance(
+        case, row, actor, changes=changes, detail=detail, event_fields={"news": CONCLUSION_CORRECTED}
+    )
 
 
 def _clean_facts(facts: str) -> str:

@@ -20,6 +20,7 @@ from contracts.notify.commands import ChangeNotifications
 from contracts.notify.events import Notice, NoticesDue
 from contracts.notify.queries import GetNotifications, PreviewTexts
 from contracts.notify.views import NotificationSettings
+from contracts.procedures import CaseAudience, Restriction
 from contracts.registry.events import AccountOpened, PersonChanged, PersonDeleted, Reach, ReachChanged
 from contracts.vocabulary import DeliveryChannel, Role
 from services.notify.delivery import handlers, preferences
@@ -80,6 +81,17 @@ def test_a_reporter_who_does_not_look_is_sent_the_answer_once(database: Database
     assert (notice.subject_zh, "“路灯故障”" in notice.text_zh) == ("路灯故障", True)
     assert handed_over(database) == [notice]
     assert rows(database, "SELECT * FROM planned_delivery") == []
+
+
+def test_a_notice_has_only_the_number_of_a_case_that_has_become_private(
+    database: Database, at: Clock
+) -> None:
+    reach(database, REPORTER, SMS)
+    private = a_fact(intake.CaseDangerConfirmed, restriction=Restriction(audience=CaseAudience.CENTRE))
+    hear(database, ("registry", LAMP), *A_LOOP[:7], ("intake", private))
+    at("12:02")
+    (notice,) = handed_over(database)
+    assert (notice.subject_zh, NUMBER in notice.text_zh, NUMBER in notice.text_en) == ("", True, True)
 
 
 @pytest.mark.parametrize(("is_undone", "count"), [(False, 0), (True, 1)])
@@ -330,6 +342,7 @@ def test_a_notice_says_when_its_confidential_report_was_made(
     database: Database, at: Clock, *, confidential: bool
 ) -> None:
     reach(database, REPORTER, SMS)
-    hear(database, ("intake", a_fact(intake.CaseReported, confidential=confidential)), ANSWERED)
+    reported = a_fact(intake.CaseReported, restriction=Restriction(confidential=confidential))
+    hear(database, ("intake", reported), ANSWERED)
     at("12:02")
     assert {each.secret_since for each in handed_over(database)} == {AT if confidential else None}

@@ -16,6 +16,7 @@ from contracts.intake import events as intake
 from contracts.notify.commands import MarkRead
 from contracts.notify.queries import CountReferences, ListMessages
 from contracts.notify.views import MessagePage
+from contracts.procedures import CaseAudience, Restriction
 from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefined, Tier
 from contracts.vocabulary import Building, Kind, Name, Role, Urgency
 from services.notify.message import queries
@@ -222,7 +223,7 @@ def test_an_unconfirmed_phone_reads_nothing_of_an_earlier_confidential_report_or
     hear(
         district,
         ("intake", a_fact(intake.CaseReported)),
-        ("intake", a_fact(intake.CaseReported, **own, confidential=is_confidential)),
+        ("intake", a_fact(intake.CaseReported, **own, restriction=Restriction(confidential=is_confidential))),
         ("intake", a_fact(intake.CaseMerged, **own, master_id=CASE)),
     )
     hear(district, ("intake", a_fact(intake.CaseAnswered)))
@@ -348,6 +349,25 @@ def test_an_order_is_named_by_its_building_until_its_case_becomes_confidential(d
     hear(district, ("intake", a_fact(intake.CaseConfidentialityChanged)))
     hear(district, ("intake", a_fact(intake.CasePlaceCorrected)))
     assert f"案件{NUMBER}由" in told()
+
+
+def test_a_reporters_earlier_messages_have_only_the_number_while_the_case_is_private(
+    district: Database,
+) -> None:
+    def is_named(person: UUID) -> set[bool]:
+        return {"路灯故障" in each.text_zh for each in messages(district, person).items}
+
+    hear(district, *A_LOOP[:3])
+    assert is_named(REPORTER) == {True}
+    hear(
+        district,
+        ("intake", a_fact(intake.CaseStarted, restriction=Restriction(audience=CaseAudience.CENTRE))),
+    )
+    # An order's event may be older than the case's.
+    hear(district, ("dispatch", a_fact(dispatch.WorkOrderExtended)))
+    assert (is_named(REPORTER), is_named(OFFICER)) == ({False}, {True})
+    hear(district, ("intake", a_fact(intake.CaseCategoryCorrected)))
+    assert is_named(REPORTER) == {True}
 
 
 def test_a_report_without_building_or_category_is_named_by_its_grid_and_time(district: Database) -> None:

@@ -38,7 +38,12 @@ def test_the_second_case_of_a_rescue_wakes_nobody_twice_and_its_end_wakes_the_re
 def test_an_alarm_names_the_kind_of_danger_and_not_the_repair():
     kind = read_subject_change(an_event(intake.CaseTextAdded, danger_kind="中毒")).danger_kind
     subject = CaseSubject(
-        CASE, None, confidential=False, grid_name=Name(zh="一网格", en="Grid 1"), danger_kind=kind
+        CASE,
+        None,
+        confidential=False,
+        grid_name=Name(zh="一网格", en="Grid 1"),
+        danger_kind=kind,
+        private=False,
     )
     heating = Category("0303", "供暖不热", "heating")
     assert name_case(Template.DANGER, subject, heating, number=NUMBER).zh == "一网格 中毒 尾号0123"
@@ -49,6 +54,6 @@ def test_an_alarm_names_the_kind_of_danger_and_not_the_repair():
     ("audience", "is_secret"), [(CaseAudience.CENTRE, False), (CaseAudience.HIDDEN, True)]
 )
 def test_a_hidden_danger_wakes_no_grid_worker_and_is_named_only_by_its_number(audience, is_secret):
-    fields = {"danger": True, "confidential": False, "restriction": Restriction(audience=audience)}
+    fields = {"danger": True, "restriction": Restriction(audience=audience)}
     assert read_subject_change(an_event(intake.CaseReported, **fields)).confidential is is_secret
     assert (WORKER in told(intake.CaseReported, **fields)) is not is_secret

@@ -1,3 +1,4 @@
+import re
 from collections import defaultdict
 from string import Formatter
 
@@ -8,6 +9,7 @@ from contracts.dispatch import events as dispatch
 from contracts.errors import CODES
 from contracts.intake import events as intake
 from contracts.notify.commands import MarkRead
+from contracts.procedures import Procedure
 from contracts.registry.events import AccountOpened
 from contracts.vocabulary import Building, DeadlineReason, Name, Role
 from services.notify.message.listing import MessageRow
@@ -33,8 +35,10 @@ from tests.unit.notify.builders import AT, CASE, CLERK, NUMBER, REPORTER, an_eve
 LAMP = Category("0202", "路灯故障", "street lamp")
 BUILDING = Building(code="c01-g01-b03", name=Name(zh="四矿小区3号楼", en="Building 3"))
 GRID = Name(zh="桥头第一网格", en="Grid 1")
-AT_THE_BUILDING = CaseSubject(CASE, BUILDING, confidential=False, grid_name=GRID, reported_at=AT)
-IN_THE_GRID = CaseSubject(CASE, None, confidential=False, grid_name=GRID, reported_at=AT)
+AT_THE_BUILDING = CaseSubject(
+    CASE, BUILDING, confidential=False, grid_name=GRID, reported_at=AT, private=False
+)
+IN_THE_GRID = CaseSubject(CASE, None, confidential=False, grid_name=GRID, reported_at=AT, private=False)
 
 
 def fields(text: str) -> set[str]:
@@ -102,15 +106,27 @@ def test_an_alert_names_what_is_known_of_its_case(subject, category, name) -> No
         (CaseSubject(CASE, BUILDING, confidential=True, grid_name=GRID, reported_at=AT), LAMP),
         (CaseSubject(CASE, BUILDING, None, GRID, AT), LAMP),
         (None, LAMP),
-        (AT_THE_BUILDING, Category("77", "检举控告", "report of wrongdoing", is_complaint=True)),
     ],
-    ids=["confidential", "not known to be open", "from an earlier release", "wrongdoing"],
+    ids=["confidential", "not known to be open", "from an earlier release"],
 )
 def test_a_case_that_may_be_confidential_has_only_its_number(subject, category) -> None:
     for template in Template:
         assert build_view(a_line(template), subject, category).text_zh == CATALOGUE[template].zh.format(
             subject=NUMBER
         )
+
+
+@pytest.mark.parametrize("private", [True, None], ids=["private", "from an earlier release"])
+def test_no_message_to_a_resident_names_a_matter_that_may_be_private(private) -> None:
+    subject = CaseSubject(CASE, BUILDING, False, GRID, AT, "暴力", private=private)  # noqa: FBT003
+    for rule in (rule for each in RULES.values() for rule in each):
+        for procedure in Procedure:
+            shown = build_view(a_line(rule.template)._replace(figures={procedure: 1}), subject, LAMP).text_zh
+            if rule.to in (To.REPORTER, To.SUPPORTERS):
+                assert NUMBER in shown
+                assert not re.search("路灯|暴力|3号楼|网格|申请|调解|纠纷|信访|投诉", shown), shown
+            else:
+                assert NUMBER not in shown
 
 
 def test_nobody_is_told_a_building_who_may_not_know_the_place() -> None:

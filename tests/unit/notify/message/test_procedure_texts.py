@@ -8,7 +8,6 @@ import pytest
 from contracts.procedures import PROCEDURES, Procedure
 from contracts.text import Text
 from contracts.vocabulary import DeadlineReason
-from services.notify.texts.procedures import REFUSED_LOCALLY
 from services.notify.texts.rendering import render_text
 from services.notify.texts.templates import Template
 
@@ -24,7 +23,7 @@ NAME = Text("Grid 1", "一网格")
 def render_all(procedure: Procedure, name: Text | None) -> Iterator[Text]:
     rules = PROCEDURES[procedure]
     again = [DeadlineReason.REOPENING, *([DeadlineReason.REWORK] if rules.reworks else [])]
-    for occasion in ("", "due_at_s", REFUSED_LOCALLY, *again, *rules.findings):
+    for occasion in ("", "due_at_s", *again, *rules.findings):
         for template in Template:
             yield render_text(template, number="1", name=name, figures={occasion: 1, procedure: 1})
 
@@ -38,11 +37,3 @@ def test_only_a_procedure_without_findings_speaks_of_repairs(procedure: Procedur
 
 def test_the_messages_of_a_confidential_case_reveal_neither_its_procedure_nor_its_finding() -> None:
     assert len({frozenset(render_all(each, None)) for each in WITH_OWN_WORDS}) == 1
-
-
-@pytest.mark.parametrize(
-    ("occasion", "has_appeal"), [("refused", True), (REFUSED_LOCALLY, False), ("approved", False)]
-)
-def test_only_a_bureaus_refusal_names_the_way_of_appeal(occasion: str, *, has_appeal: bool) -> None:
-    text = render_text(Template.ANSWERED, number="1", name=NAME, figures={occasion: 1, "application": 1})
-    assert ("行政复议" in text.zh, "reconsideration" in text.en) == (has_appeal, has_appeal)

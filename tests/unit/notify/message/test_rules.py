@@ -17,6 +17,7 @@ from tests.unit.notify.builders import (
     CLERK,
     CO_OFFICER,
     COLLEAGUE,
+    CONFIDENTIAL,
     DISPATCHER,
     DISTRICT,
     OFFICER,
@@ -162,8 +163,8 @@ def test_a_recording_wakes_the_dispatcher_only_if_no_words_could_be_checked(
 
 
 def test_the_dispatcher_is_told_of_a_confidential_case_and_makes_its_return_visit() -> None:
-    assert (DISPATCHER, "case.to_redact") in whom(an_event(intake.CaseReported, confidential=True))
-    checked = whom(an_event(intake.CaseChecked, confidential=True))
+    assert (DISPATCHER, "case.to_redact") in whom(an_event(intake.CaseReported, restriction=CONFIDENTIAL))
+    checked = whom(an_event(intake.CaseChecked, restriction=CONFIDENTIAL))
     assert {who for who, template in checked if template == "case.to_visit"} == {DISPATCHER}
 
 
@@ -328,8 +329,8 @@ def test_nobody_is_woken_twice_or_told_of_a_false_alarm_that_never_reached_them(
     ("changes", "expected"),
     [
         ({"state": "answered"}, {(WORKER, "case.text_added")}),
-        ({"state": "answered", "confidential": True}, {(DISPATCHER, "case.text_added")}),
-        ({"state": "in_progress", "confidential": True}, {(DISPATCHER, "case.text_added")}),
+        ({"state": "answered", "restriction": CONFIDENTIAL}, {(DISPATCHER, "case.text_added")}),
+        ({"state": "in_progress", "restriction": CONFIDENTIAL}, {(DISPATCHER, "case.text_added")}),
         ({"state": "merged"}, {(DISPATCHER, "case.text_added")}),
         ({"state": "closed", "suspected": True}, {(DISPATCHER, "case.danger")}),
     ],
@@ -346,7 +347,7 @@ def test_an_answer_goes_to_those_at_work_unless_the_case_is_confidential() -> No
         (OFFICER, "order.question_answered"),
         (CO_OFFICER, "order.question_answered"),
     }
-    confidential = an_event(intake.CaseReporterAnswered, **at_work, confidential=True)
+    confidential = an_event(intake.CaseReporterAnswered, **at_work, restriction=CONFIDENTIAL)
     assert whom(confidential) == {(DISPATCHER, "case.answer_to_relay")}
 
 
