@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import asdict
 
 from chassis.spreadsheet import format_cell
+from contracts.intake.views.cases import CasePart
 from contracts.intake.views.exports import Encoding, ExportView, Language
 from contracts.intake.views.table import ExportedCase
 from contracts.terms import TERMS
@@ -60,6 +61,13 @@ _CLOSURES = {
     "self": Name(zh="当场解决", en="Settled on the spot"),
 }
 _CONFIDENTIAL = Name(zh="（保密件，内容不导出）", en="(Confidential; not exported)")
+_WITHHELD = Name(zh="（无权查看）", en="(Withheld from you)")
+_COLUMNS_OF_PARTS = {
+    CasePart.REPORT: "text",
+    CasePart.PLACE: "address",
+    CasePart.RESULT: "result",
+    CasePart.SCORE: "score",
+}
 _OVERDUE = Name(zh="已超期", en="Overdue")
 _TO_REDIRECT = Name(zh="待改派", en="To be redirected")
 
@@ -81,12 +89,15 @@ def encode_rows(cases: Iterable[ExportedCase], names: Mapping[str, Name], export
 
 def _collect_values(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, object]:
     values = asdict(case)
+    withheld = {column for part, column in _COLUMNS_OF_PARTS.items() if part in case.withheld_parts}
+    values |= {column: _WITHHELD for column in withheld if not values[column]}
     # The closure `satisfied` is stored for any score.
-    if case.score is not None and case.score < SATISFIED_FROM:
+    is_low = case.score is not None and case.score < SATISFIED_FROM
+    if is_low or (case.closure == "satisfied" and "score" in withheld):
         values["closure"] = "rated"
     # Files get passed around.
     if case.confidential:
-        values |= {"text": _CONFIDENTIAL, "address": None}
+        values |= {"text": _CONFIDENTIAL, "address": _CONFIDENTIAL}
     awaits_redirect = case.state == "classified" and case.waits_for is not None
     return values | {
         **{f"{each}_name": names.get(values[each], values[each]) for each in _NAMED},

@@ -122,7 +122,7 @@ class FindCalls(IntakeQuery[CasePage]):
 
 
 class ListOwnReports(IntakeQuery[OwnReports]):
-    """A page of up to a hundred of the caller's reports, with their full text."""
+    """A page of up to a hundred of the caller's reports."""
 
     method: ClassVar[str] = "own_reports"
     cursor: Cursor | None = None

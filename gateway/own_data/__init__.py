@@ -1,1 +1,1 @@
-"""Personal data export: collects one person's data from the services, as JSON or as a file."""
+"""The copy of a person's data: what it holds, and its printable file."""

@@ -3,9 +3,13 @@
 title: { zh: "{name}的个人资料", en: "Personal data of {name}" }
 yours: { zh: "您", en: "yourself" }
 as_of: { zh: "桥头系统在{at}保存的全部内容。", en: "Everything that the system has stored as of {at}." }
+partly_as_of:
+  zh: "桥头系统在{at}保存的内容。这份资料可能经过别人的手，所以保密件等不公开的事无论有没有，都可能没有列入。用只有您本人使用的手机号登录，可以下载全部内容。"
+  en: "What the system has stored as of {at}. Others may handle this copy, so confidential and other private matters, if there are any, may be withheld. To get everything, sign in with a number that only you use."
 programs: { zh: "程序可以读取本文件中编号为data的JSON数据。", en: "Programs find the same as JSON in this file, in the element with the id data." }
 not_registered: { zh: "没有登记。", en: "You are not on the register." }
 none: { zh: "没有。", en: "None." }
+none_shown: { zh: "没有可以列入这份资料的内容。", en: "Nothing that this copy may show." }
 until: { zh: "{since}至{until}", en: "{since} to {until}" }
 since: { zh: "{since}起", en: "since {since}" }
 was: { zh: "{field}原为{value}", en: "{field} was {value}" }
@@ -33,6 +37,9 @@ statements: { zh: "议题、意见和异议", en: "Topics, opinions and objectio
 said_topic: { zh: "议题", en: "Topic" }
 said_opinion: { zh: "听证意见", en: "Opinion at a hearing" }
 said_objection: { zh: "异议", en: "Objection" }
+said_answer: { zh: "楼院议事中的答复", en: "Answer in a consultation" }
+said_door_answer: { zh: "楼院议事中的答复，工作人员上门代录", en: "Answer in a consultation, entered at your door" }
+questions: { zh: "向热线或窗口的咨询", en: "Questions to the hotline or the window" }
 offers: { zh: "党员报到和服务（分钟）", en: "Offers and service as a Party member (minutes)" }
 volunteered: { zh: "志愿服务（分钟）", en: "As a volunteer (minutes)" }
 rulings: { zh: "选举委员会对您选民资格的决定", en: "Rulings of election committees on your right to vote" }
@@ -97,13 +104,63 @@ dwelling: { zh: "住宅", en: "Dwelling" }
 commercial: { zh: "商业用房", en: "Business premises" }
 parking: { zh: "车位", en: "Parking space" }
 
-question: { zh: "中心问：{text}", en: "Question: {text}" }
-answer: { zh: "您答：{text}", en: "Your answer: {text}" }
-score: { zh: "您的评价：{score}分", en: "Your score: {score}" }
-transcript: { zh: "录音的机器转写，可能有误：{text}", en: "What a machine heard in your recording, which may be wrong: {text}" }
-files: { zh: "附件{count}个，在网页上查看", en: "Files: {count}, to be seen in the web client" }
 open: { zh: "记名投票", en: "Open vote" }
 secret: { zh: "无记名投票", en: "Secret vote" }
 used: { zh: "已投票", en: "Voted" }
 unused: { zh: "没有投票", en: "Not voted" }
 chose: { zh: "您选了{choice}", en: "You chose {choice}" }
+
+of_another: { zh: "这是别人的上报，原文和照片不向您显示", en: "Somebody else reported this; their words and photos are withheld" }
+details: { zh: "其他内容", en: "Further details" }
+file_of_report: { zh: "上报时或后来补充的文件", en: "Sent with the report or added to it" }
+file_of_result: { zh: "办理结果的文件", en: "File of the result" }
+file_of_check: { zh: "核查时的文件", en: "File of the check" }
+file_gone: { zh: "文件已删除。", en: "The file has been deleted." }
+save_file: { zh: "保存这份文件", en: "Save this file" }
+
+# The labels of a case's fields. A field's codes are named FIELD_CODE.
+field_address: { zh: "地址：{value}", en: "Address: {value}" }
+field_department: { zh: "承办单位：{value}", en: "Department: {value}" }
+field_score: { zh: "评价：{value}分", en: "Score: {value}" }
+field_transcripts: { zh: "录音的机器转写，可能有误：{value}", en: "What a machine heard in your recording, which may be wrong: {value}" }
+field_redaction: { zh: "部门看到的转办稿：{value}", en: "The version that departments read: {value}" }
+field_item: { zh: "申请事项：{value}", en: "Service: {value}" }
+field_eligibility: { zh: "申请条件：{value}", en: "Who qualifies: {value}" }
+field_certificate_text: { zh: "批准后出具的证明：{value}", en: "The certificate, if it is granted: {value}" }
+field_papers: { zh: "所需材料：{value}", en: "Paper needed: {value}" }
+field_missing: { zh: "还缺材料：{value}", en: "Paper missing: {value}" }
+field_reference: { zh: "文号：{value}", en: "Reference: {value}" }
+field_met_on: { zh: "会谈日期：{value}", en: "Met on {value}" }
+field_answer_by: { zh: "答复期限：{value}", en: "To be answered by {value}" }
+field_leader_post: { zh: "包案领导：{value}", en: "Responsible leader: {value}" }
+field_facts: { zh: "纠纷的主要事实：{value}", en: "The facts: {value}" }
+field_broken_terms: { zh: "没有履行的协议：{value}", en: "The agreement that was broken: {value}" }
+field_plan: { zh: "已列入计划：{value}", en: "Planned: {value}" }
+field_resolved: { zh: "是否解决：{value}", en: "Solved: {value}" }
+resolved_true: { zh: "是", en: "yes" }
+resolved_false: { zh: "否", en: "no" }
+field_finding: { zh: "结论：{value}", en: "Conclusion: {value}" }
+finding_approved: { zh: "批准", en: "approved" }
+finding_refused: { zh: "不予批准", en: "refused" }
+finding_agreed_orally: { zh: "达成口头协议", en: "oral agreement" }
+finding_agreed_in_writing: { zh: "达成书面协议", en: "written agreement" }
+finding_not_agreed: { zh: "调解不成", en: "no agreement" }
+finding_declined: { zh: "当事人拒绝调解", en: "a party declined mediation" }
+finding_upheld: { zh: "予以支持", en: "upheld" }
+finding_partly_upheld: { zh: "部分支持", en: "partly upheld" }
+finding_not_upheld: { zh: "不予支持", en: "not upheld" }
+finding_discontinued: { zh: "终止办理", en: "discontinued" }
+field_refusal: { zh: "原因：{value}", en: "Reason: {value}" }
+refusal_in_court: { zh: "已进入诉讼", en: "it is before a court" }
+refusal_in_arbitration: { zh: "已进入仲裁", en: "it is in arbitration" }
+refusal_discipline: { zh: "属纪检监察", en: "it is a matter of discipline inspection" }
+refusal_petition_under_way: { zh: "信访事项办理中", en: "a petition is under way" }
+refusal_other_district: { zh: "不属本区", en: "it is in another district" }
+refusal_not_public: { zh: "不属公共管理事项", en: "it is not a public matter" }
+field_lawful_channel: { zh: "请向这里反映：{value}", en: "Turn to {value}" }
+lawful_channel_court: { zh: "人民法院", en: "the people's court" }
+lawful_channel_arbitration: { zh: "仲裁机构", en: "an arbitration body" }
+lawful_channel_discipline_inspection: { zh: "纪检监察机关", en: "discipline inspection" }
+lawful_channel_petition_office: { zh: "信访部门", en: "the petition office" }
+lawful_channel_hotline_12345: { zh: "12345热线", en: "the 12345 hotline" }
+lawful_channel_legal_aid: { zh: "法律援助", en: "legal aid" }

@@ -18,7 +18,7 @@ from gateway.auth.access import PUBLIC, RESIDENT
 from gateway.auth.sessions import STAFF
 from gateway.http.refusals import WrongLookupCode
 from gateway.http.responses import answer
-from gateway.own_data.gathering import count_open_cases
+from gateway.routes.personal_data import count_open_cases
 from gateway.routes.registry.sessions import set_cookie
 from gateway.routing.guests import take_turn
 from gateway.routing.routes import Routes

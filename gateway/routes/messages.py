@@ -11,8 +11,8 @@ from contracts.notify.queries import GetNotifications, ListMessages, PreviewText
 from gateway.app_services import principal, send_command
 from gateway.auth.access import OPERATOR, SIGNED_IN
 from gateway.http.headers import derived_id
-from gateway.own_data.gathering import fetch_withheld_cases
 from gateway.routes.message_titles import add_titles
+from gateway.routes.personal_data import fetch_withheld_cases
 from gateway.routing.routes import Routes
 from gateway.schemas.fields import Nothing, QueryFlag, Strict
 

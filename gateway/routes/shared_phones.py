@@ -14,8 +14,8 @@ from gateway.app_services import app_services, caller, principal, send_query
 from gateway.auth import limits, lookup_codes
 from gateway.auth.access import RESIDENT
 from gateway.http.responses import answer
-from gateway.own_data.gathering import fetch_reports, fetch_withheld_cases
 from gateway.routes.common import CASE
+from gateway.routes.personal_data import fetch_reports, fetch_withheld_cases
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import PrivateMatterCode
 

@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { callAs } from '../src/api/call'
 import CallToAsk from '../src/case/centre/CallToAsk.vue'
+import Facts from '../src/case/Facts.vue'
 import CallReporter from '../src/case/handling/CallReporter.vue'
 import NoteForm from '../src/case/NoteForm.vue'
 import OutcomeAnswer from '../src/case/outcome/OutcomeAnswer.vue'
@@ -207,4 +208,13 @@ test('a step’s form takes the focus, and a document as evidence', async () => 
   await says('PDF ·')
   await press('补充佐证')
   await posts(['/media', expect.anything()], ['/cases/c/evidence', { evidence: ['m'] }])
+})
+
+test.each([
+  [{ address: '' }, '没有具体地址'],
+  [{ address: null, withheld_parts: { place: 'dispatcher' } }, '具体地址不向您显示'],
+])('a case with %o tells its department %s', (changes, sentence) => {
+  const view = caseView(changes)
+  const { page } = openAs('department', Facts, { view, subject: view, names: { place: () => '' }, isWorkOpen: true })
+  expect(page.textContent).toContain(sentence)
 })

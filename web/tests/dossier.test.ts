@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import type { DeadlineView, OrderView } from '../src/api/types'
 import { describePunctuality } from '../src/case/dossier/dossier'
+import Dossier from '../src/case/dossier/Dossier.vue'
+import { openAs } from './pages'
+import { AT, caseView } from './panes'
 
 const day = (number: number) => `2026-03-${number}T08:00:00Z`
 const deadlines = [
@@ -20,4 +23,21 @@ test.each([
 ])('what a dossier says of an order that is %s', (_, fields, sentence) => {
   const order = { order_id: 'a', department: 'CGJ', ...fields } as OrderView
   expect(describePunctuality(order, { deadlines, at: day(20) })).toBe(sentence)
+})
+
+function readDossier(changes: object) {
+  const empty = { lines: [], orders: [], deadlines: [], notes: [], files: [], seal: null, district: {} }
+  const dossier = { ...empty, view: caseView(changes), names: { place: () => '' }, at: AT, by: '档案员' }
+  return openAs('archivist', Dossier, { dossier }).page.textContent
+}
+
+test('a dossier says what is withheld and who has it, instead of denying that it exists', () => {
+  const parts = { report: 'inspector', papers: 'clerk', result: 'inspector', score: 'inspector' }
+  const text = readDossier({ text: '', withheld: true, withheld_parts: parts })
+  expect(text).not.toMatch(/没有打分|没有佐证|没有内部备注/)
+  expect(text).toMatch(/申请材料的照片：请向服务中心查阅.*评价：督查员可以导出/s)
+})
+
+test('a dossier says that there is none of what its maker may read', () => {
+  expect(readDossier({ withheld_parts: { place: 'dispatcher' } })).toMatch(/没有打分.*没有内部备注.*没有佐证/s)
 })

@@ -56,7 +56,7 @@ test('inside WeChat, which cannot download, she is told how to save her data', a
   account.value = { account_id: 'r', roles: ['resident'] } as typeof account.value
   fakeServer(({ path }) =>
     json(
-      path === '/me/data'
+      path.startsWith('/me/data')
         ? { record: {}, statements: [], reports: [], votes: [], messages: [], questions: [] }
         : { items: [] },
     ),

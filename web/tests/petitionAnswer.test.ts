@@ -25,3 +25,9 @@ test.each(['first', 'review', 'final'])(
 test('信访工作条例 32: a request without readable words leaves room to write it in', () => {
   expect(printAnswer('first', { text: '' })).toContain('在此写明信访人的请求')
 })
+
+test('the dispatcher’s version is not printed as the petitioner’s own request', () => {
+  const printed = printAnswer('first', { text: '转办稿', withheld: true })
+  expect(printed).toContain('在此写明信访人的请求')
+  expect(printed).not.toContain('转办稿')
+})

@@ -14,8 +14,8 @@ from contracts.intake.views.erasure import ErasedDocument
 from contracts.intake.views.ticket_returns import CityReturn, LinkedTicket
 from contracts.intake.views.transcripts import Transcript
 from contracts.limits import described
-from contracts.procedures import UNRESTRICTED, Finding, Procedure, Restriction
-from contracts.vocabulary import Building, Evidence, Name, Point
+from contracts.procedures import UNRESTRICTED, Finding, Restriction
+from contracts.vocabulary import Building, Evidence, Name, Point, Role
 
 # How the stored text of a case begins that a meeting has decided.
 DECIDED_WORK = "会议决议交办："
@@ -82,6 +82,17 @@ class KeptFor(StrEnum):
     LATER_WORDS = "later_words"  # 补充内容先由中心看
     PERSON_IN_DANGER = "person_in_danger"  # 涉及人身安危
     SOURCE = "source"  # 来自不公开的案件
+
+
+class CasePart(StrEnum):
+    """A part of a case that can be withheld from a reader."""
+
+    REPORT = "report"  # 上报原文: with its files, the words of its steps, and notes that may quote it
+    LATER_WORDS = "later_words"  # 补充内容: what the centre reads first
+    PAPERS = "papers"  # 申请材料
+    PLACE = "place"  # 详细地址
+    RESULT = "result"  # 办理结果: with the conclusion and the files of the result and the check
+    SCORE = "score"  # 评价
 
 
 class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
@@ -401,7 +412,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 
     For departments, phone and identity numbers are masked. If `withheld` is true, `text` is empty for a
     supporter, and holds the dispatcher's redacted version for departments and staff. Callers who may read a
-    confidential report also get the redacted version, in `redaction`.
+    confidential report also get the redacted version, in `redaction`. `withheld_parts` names all that the
+    caller does not get, each with a role that does; an empty field of such a part says nothing.
 
     `rescue_id` is the case in which a rescuer deals with the danger, while this one goes on as a repair.
 
@@ -453,6 +465,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     building: Building | None = None
     household: str | None = None
     withheld: bool = False
+    withheld_parts: dict[CasePart, Role] | UnsetType = UNSET
     redaction: Redaction | None = None
     additions: tuple[Addition, ...] = ()
     merged_count: int = 0
@@ -588,35 +601,12 @@ class PublishedCases(msgspec.Struct, frozen=True, kw_only=True):
     items: tuple[PublishedCase, ...]
 
 
-class OwnReport(msgspec.Struct, frozen=True, kw_only=True):
-    """A report with all of its reporter's texts. `files` are the ids of its photos and other files.
-
-    `kept_for` and `transcripts` are as in `CaseView`.
-    """
+class ListedReport(msgspec.Struct, frozen=True, kw_only=True):
+    """One of a person's reports; `GetCase` has its contents."""
 
     case_id: UUID
-    number: str
     state: str
-    reported_at: datetime
-    occurred_at: datetime
-    channel: str
-    category: str | None
-    community: str
-    grid: str
-    text: str
-    address: str
-    point: Point | None
-    question: str | None
-    answer: str | None
-    score: int | None
-    resolved: bool | None
-    files: tuple[UUID, ...]
     confidential: bool = False
-    procedure: Procedure = Procedure.REPAIR
-    additions: tuple[Addition, ...] = ()
-    kept_for: KeptFor | UnsetType = UNSET
-    meaning: Meaning | UnsetType = UNSET
-    transcripts: tuple[Transcript, ...] | UnsetType = UNSET
 
 
 class PersonsOfCase(msgspec.Struct, frozen=True, kw_only=True):
@@ -650,6 +640,6 @@ class JoinedReport(msgspec.Struct, frozen=True, kw_only=True):
 class OwnReports(msgspec.Struct, frozen=True, kw_only=True):
     """A page of a person's reports, newest first. The first page also lists all reports that they joined."""
 
-    items: tuple[OwnReport, ...]
+    items: tuple[ListedReport, ...]
     joined: tuple[JoinedReport, ...]
     next_cursor: str | None

@@ -7,7 +7,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from contracts.categories import Meaning
-from contracts.intake.views.cases import CaseSummary
+from contracts.intake.views.cases import CasePart, CaseSummary
 from contracts.vocabulary import Building
 
 EXPORT_BATCH_SIZE = 500
@@ -45,6 +45,7 @@ class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case with as much of its text and address as the caller may read.
 
     `result` is the lead department's answer, which the gateway adds. The numbers are the district's own.
+    An empty field of one of the `withheld_parts` says nothing.
     """
 
     case_id: UUID
@@ -75,6 +76,7 @@ class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
     lead_number: str | None = None
     confidential: bool = False
     meaning: Meaning | UnsetType = UNSET
+    withheld_parts: tuple[CasePart, ...] = ()
 
 
 class ExportedCases(msgspec.Struct, frozen=True, kw_only=True):

@@ -1,10 +1,12 @@
 """Access to personal data: by the person, or through a clerk who hands it out."""
 
-from typing import Any
+from typing import Annotated, Any
 from uuid import UUID
 
+import msgspec
 from flask import Response
 
+from contracts.limits import described
 from contracts.registry.commands.privacy import AnswerDataRequest, AskAboutOwnData, NoteDataRequest
 from contracts.registry.queries.people import GetOwnHome
 from contracts.registry.queries.privacy import ListDataRequests
@@ -15,10 +17,12 @@ from gateway.auth.access import RESIDENT, only
 from gateway.http.headers import command_id
 from gateway.http.responses import answer
 from gateway.own_data.file import HTML, TEMPLATES, as_file
-from gateway.own_data.gathering import OwnData, collect_data_for_handout, collect_own_data, count_open_cases
+from gateway.own_data.views import OwnData
+from gateway.routes import evidence
+from gateway.routes.personal_data import collect_data_for_handout, collect_own_data, count_open_cases
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import HandOut
-from gateway.schemas.derived import body_of
+from gateway.schemas.derived import body_of, query_of
 
 routes = Routes("own data", "The data that the system holds about a person.")
 routes.blueprint.template_folder = str(TEMPLATES)
@@ -47,21 +51,37 @@ routes.query("/me/home", GetOwnHome, RESIDENT, public_api=True)
 routes.query("/data-requests", ListDataRequests, _KEEPERS)
 
 
-@routes.view("GET", "/me/data", RESIDENT, public_api=True, answer=OwnData, problems=("proof_needed",))
-def get_own_data() -> Response:
+class OwnDataFilter(msgspec.Struct, frozen=True, kw_only=True):
+    """How much of a person's data to return."""
+
+    with_cases: Annotated[
+        bool, described("If false, `reports` and `joined` are left empty, which is faster.")
+    ] = True
+
+
+@routes.view(
+    "GET",
+    "/me/data",
+    RESIDENT,
+    public_api=True,
+    query=query_of(OwnDataFilter),
+    answer=OwnData,
+    problems=("proof_needed",),
+)
+def get_own_data(query: dict[str, Any]) -> Response:
     """Return all data that the system holds on you, and who has seen it unmasked, when and why."""
-    response = answer(collect_own_data())
+    response = answer(collect_own_data(**query))
     response.headers["Cache-Control"] = "private, no-store"
     return response
 
 
 @routes.view("GET", "/me/data/file", RESIDENT, binary=(HTML,), problems=("proof_needed",))
 def get_own_data_file() -> Response:
-    """Return your personal data as a printable HTML file.
+    """Return your personal data as a printable HTML file, which contains the files of your cases.
 
     Programs find the answer of `/me/data` in it, as JSON in the element with the id `data`.
     """
-    return as_file(collect_own_data())
+    return as_file(collect_own_data(), evidence.find_upload)
 
 
 @routes.view(
@@ -80,7 +100,7 @@ def hand_out_data(body: dict[str, Any], person_id: UUID) -> Response:
     The request and its reason are recorded. The file includes notes of visits and care only if you may also
     read those notes in the diary, and only while the person is alive.
     """
-    return as_file(collect_data_for_handout(person_id, body["reason"]))
+    return as_file(collect_data_for_handout(person_id, body["reason"]), evidence.find_upload)
 
 
 @routes.view(

@@ -7,7 +7,7 @@ import msgspec
 from chassis.principal import Principal
 from contracts.dispatch.commands import ContactRecord, HandInResult
 from contracts.dispatch.views import EndingView, OrderEntry, OrderView, PartView, RequestView
-from contracts.procedures import CENTRE
+from contracts.procedures import CENTRE, Procedure
 from contracts.readers import AS_HANDLER, AS_REPORTER, Readers, get_readers
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
@@ -104,13 +104,15 @@ def filter_history(
 ) -> tuple[OrderEntry, ...]:
     """Return the entries of an order's history that the caller may read, with the details that they may.
 
-    The lead and district staff read every entry. A co-handler reads its own, and the lead's result.
+    The lead and district staff read every entry. A co-handler reads its own, and the lead's result. A
+    petitioner must be told why her answer is put off (信访工作条例 34), so she reads a granted request.
     """
     own = find_own_party(principal, order)
     is_inside = own == order.lead or principal.has(*SEES_DISTRICT)
     is_staff = principal.has(*SEES_COMMUNITY, Role.GRID_WORKER) and not order.restriction.confidential
     is_centre = principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR)
-    shown = []
+    entries, shown = list(entries), []
+    readers = _RESULTS | ({Step.ASK_EXTENSION: Readers.REPORTER} if _is_put_off(order, entries) else {})
     for entry in entries:
         circles = AS_HANDLER if is_staff else AS_REPORTER
         if is_inside or entry.department == own:
@@ -119,13 +121,20 @@ def filter_history(
             continue
         if is_centre:
             circles |= {Readers.CENTRE}
-        if _RESULTS.get(entry.step, Readers.ORDER) in circles:
+        if readers.get(entry.step, Readers.ORDER) in circles:
             names = [name for name in entry.detail if _DETAILS.get(name, Readers.CENTRE) in circles]
             # How the lead reached the reporter is no business of a co-handler.
             is_foreign = own is not None and Readers.HANDLERS not in circles
             detail = {name: entry.detail[name] for name in names if name == "text" or not is_foreign}
             shown.append(msgspec.structs.replace(entry, detail=detail))
     return tuple(shown)
+
+
+def _is_put_off(order: WorkOrder, entries: Iterable[OrderEntry]) -> bool:
+    """Return whether an order is a petition's, and no request for an extension is pending or was denied."""
+    is_pending = order.request is not None and order.request.days is not None
+    is_denied = any(each.step == Step.DENY_EXTENSION for each in entries)
+    return order.restriction.procedure is Procedure.PETITION and not (is_pending or is_denied)
 
 
 def _build_common_view(found: OrderDetails) -> OrderView:

@@ -17,10 +17,12 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
 from contracts.intake.table import GetTablePage, ListExportedCases, TableFilters
+from contracts.intake.views.cases import CasePart
 from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCase, ExportedCases, TablePage, TableRow
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.access.conditions import is_visible, split_visible
 from services.intake.case.access.disclosure import find_any_disclosure, hide_unreadable
+from services.intake.case.access.withheld import list_withheld
 from services.intake.case.lifecycle.time_limits import CurrentDeadline, get_current_deadline
 from services.intake.case.lists.related import add_matches, find_related_cases, read_meaning
 from services.intake.case.model import tables as models
@@ -47,6 +49,7 @@ class _Shown(NamedTuple):
 
     case: Case
     due: CurrentDeadline
+    withheld: tuple[CasePart, ...]
 
 
 class _Page(NamedTuple):
@@ -201,7 +204,7 @@ def _load_visible_cases(
             due = get_current_deadline(
                 case.state, wait, due_at=case.work.due_at, provisional=case.work.due_provisional
             )
-            yield _Shown(hide_unreadable(case, disclosure), due)
+            yield _Shown(hide_unreadable(case, disclosure), due, list_withheld(case, disclosure))
 
 
 def _build_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> TableRow:
@@ -236,6 +239,7 @@ def _build_exported(
         community_number=numbers.get(row.community),
         grid_number=numbers.get(row.grid),
         lead_number=numbers.get(row.lead or ""),
+        withheld_parts=shown.withheld,
     )
 
 

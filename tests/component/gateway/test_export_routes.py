@@ -9,6 +9,7 @@ from structlog.testing import capture_logs
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal
 from contracts.intake.commands.exports import MakeExport
+from contracts.intake.views.cases import CasePart
 from contracts.intake.views.exports import (
     Encoding,
     ExportChunk,
@@ -147,7 +148,15 @@ def test_a_code_ends_in_a_tab_unless_plain_codes_are_asked_for(cell: Cell, code:
 
 def test_a_file_has_no_words_of_a_confidential_case(cell: Cell) -> None:
     row = fetch_row(cell, a_view(), confidential=True)
-    assert (row["text"], row["address"]) == ("(Confidential; not exported)", "")
+    assert (row["text"], row["address"]) == ("(Confidential; not exported)",) * 2
+
+
+def test_a_file_does_not_leave_empty_what_is_withheld_or_guess_that_the_reporter_was_satisfied(
+    cell: Cell,
+) -> None:
+    row = fetch_row(cell, a_view(), text="", address="", closure="satisfied", withheld_parts=tuple(CasePart))
+    assert {row[each] for each in ("text", "address", "result", "score")} == {"(Withheld from you)"}
+    assert row["closure"] == "rated"
 
 
 @pytest.mark.parametrize(("score", "written"), [(1, "rated"), (3, "rated"), (4, "satisfied")])

@@ -7,14 +7,18 @@ import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
-from contracts.intake.views.cases import OwnReports
+from contracts.dispatch.views import OrderPage
+from contracts.intake.views.cases import CasePart, EvidenceListing, OwnReports, Timeline
 from contracts.intake.views.hotline import AnsweredQuestions
+from contracts.intake.views.transcripts import Transcript
 from contracts.notify.views import MessagePage, MessageView
+from contracts.procedures import Finding
 from contracts.registry.views.facts import PersonFacts, Sex
-from tests.component.gateway.cell import Cell, code_of
+from contracts.vocabulary import LawfulChannel, RefusalReason, Role
+from tests.component.gateway.cell import Cell, a_view, code_of
 from tests.component.gateway.fakes import Asked
 from tests.contract.samples import own_data
-from tests.contract.samples.common import AT, CASE, MESSAGE, NUMBER, ORDER, PERSON
+from tests.contract.samples.common import AT, CASE, MESSAGE, NUMBER, ORDER, PERSON, PHOTO
 
 TAKEN = {"request_id": str(ORDER), "kind": "deletion"}
 TOLD = MessageView(
@@ -27,6 +31,8 @@ TOLD = MessageView(
     at=AT,
     read=False,
 )
+HEARD = Transcript(media_id=PHOTO, text="路登不亮", unheard=False)
+VIEW = a_view(case_id=CASE, text="路灯不亮 <b>两盏</b>", transcripts=(HEARD,))
 
 
 def reports(asked: Asked) -> OwnReports:
@@ -39,6 +45,10 @@ def known(cell: Cell) -> Cell:
     cell.rpc.tell("registry", "own_record", own_data.RECORD)
     cell.rpc.tell("registry", "hand_out_record", own_data.RECORD)
     cell.rpc.tell("intake", "own_reports", reports)
+    cell.rpc.tell("intake", "get_case", VIEW)
+    cell.rpc.tell("intake", "case_timeline", Timeline(case_id=CASE, entries=()))
+    cell.rpc.tell("intake", "evidence_listing", EvidenceListing(case_id=CASE, items=(), exactly=True))
+    cell.rpc.tell("dispatch", "orders_of_case", OrderPage(items=(), next_cursor=None))
     cell.rpc.tell("intake", "own_questions", AnsweredQuestions(items=()))
     cell.rpc.tell("governance", "own_votes", own_data.VOTES)
     cell.rpc.tell("governance", "own_statements", own_data.STATEMENTS)
@@ -77,6 +87,53 @@ def test_the_file_can_be_read_by_people_and_by_programs(known: Cell) -> None:
         assert "段南沟社区服务中心" in shown
 
 
+def read_file(cell: Cell) -> str:
+    file = cell.get("/me/data/file", token=cell.token("resident"), headers={"Accept-Language": "zh-CN"})
+    return file.get_data(as_text=True).partition("<script")[0]
+
+
+def tell_steps(cell: Cell, *details: dict[str, str]) -> None:
+    step = {
+        "position": 1,
+        "at": AT,
+        "kind": "",
+        "step": "conclude",
+        "state": "closed",
+        "cycle": 1,
+        "role": "",
+    }
+    entries = [step | {"late": False, "detail": each} for each in details]
+    cell.rpc.tell("intake", "case_timeline", {"case_id": CASE, "entries": entries})
+
+
+def test_the_file_has_a_text_that_it_was_not_written_for_but_no_ids(known: Cell) -> None:
+    tell_steps(known, {"thanks": "谢谢师傅", "order_id": str(ORDER)})
+    shown = read_file(known)
+    assert ("谢谢师傅" in shown, str(ORDER) in shown) == (True, False)
+
+
+def test_the_file_has_every_decision_in_words(known: Cell) -> None:
+    codes = {"finding": Finding, "refusal": RefusalReason, "lawful_channel": LawfulChannel}
+    tell_steps(known, *({name: code.value} for name, kind in codes.items() for code in kind))
+    assert re.findall("：([a-z]+)", read_file(known)) == []
+
+
+def test_the_file_has_answered_questions_and_answers_in_consultations(known: Cell) -> None:
+    asked = {"question_id": ORDER, "at": AT, "text": "周六办公吗", "answer": "上午办公", "shared": False}
+    known.rpc.tell("intake", "own_questions", {"items": [asked | {"withdrawn_at": None}]})
+    said = [
+        msgspec.structs.replace(own_data.STATEMENTS.items[0], kind=each) for each in ("answer", "door_answer")
+    ]
+    known.rpc.tell("governance", "own_statements", {"items": said})
+    shown = read_file(known)
+    assert all(each in shown for each in ("周六办公吗", "上午办公", "上门代录"))
+
+
+def test_the_page_that_shows_no_cases_does_not_wait_for_them(known: Cell) -> None:
+    assert known.get("/me/data?with_cases=false", token=known.token("resident")).status_code == 200
+    assert "get_case" not in {each.method for each in known.rpc.asked}
+
+
 def test_the_file_has_the_facts_in_words(known: Cell) -> None:
     facts = PersonFacts(sex=Sex.FEMALE, lives_alone=True, emergency_name="李强")
     known.rpc.tell("registry", "own_record", msgspec.structs.replace(own_data.RECORD, facts=facts))
@@ -102,10 +159,11 @@ def test_a_clerk_gets_the_file_once_the_reason_is_on_record(known: Cell) -> None
     assert inside(response.get_data(as_text=True))["record"]["person"]["name"] == "王小花"
     first, *others = known.rpc.asked
     assert (first.method, first.said["reason"]) == ("hand_out_record", "本人到窗口申请")
-    # The others answer as they would answer that person.
-    askers = [each.context.principal for each in others if each.service != "registry"]
+    # The others answer as they would answer that person; only which cases to leave out is asked as the clerk.
+    askers = [
+        each.context.principal for each in others if each.service != "registry" and each.method != "get_case"
+    ]
     assert {UUID(each.subject) for each in askers if each} == {PERSON}
-    assert len(askers) == 6
 
 
 def test_nobody_else_is_asked_where_registry_refuses(known: Cell) -> None:
@@ -141,13 +199,19 @@ def test_registry_learns_how_many_reports_of_the_person_are_not_settled(known: C
     assert known.rpc.last().command.open_cases == 1
 
 
-def test_the_file_that_staff_hand_out_has_no_confidential_report_and_no_message_about_it(known: Cell) -> None:
-    (report,), (joined,) = own_data.REPORTS.items, own_data.REPORTS.joined
+@pytest.mark.parametrize(
+    "changes", [{"confidential": True}, {"withheld_parts": {CasePart.LATER_WORDS: Role.INSPECTOR}}]
+)
+def test_the_file_that_staff_hand_out_has_no_private_report_and_no_message_about_it(
+    known: Cell, changes: dict[str, Any]
+) -> None:
+    (joined,) = own_data.REPORTS.joined
     secret = OwnReports(
-        items=(msgspec.structs.replace(report, case_id=CASE, confidential=True),),
+        items=own_data.REPORTS.items,
         joined=(msgspec.structs.replace(joined, confidential=True),),
         next_cursor=None,
     )
+    known.rpc.tell("intake", "get_case", msgspec.structs.replace(VIEW, **changes))
     known.rpc.tell("intake", "own_reports", secret)
     committee = known.token("committee", community="c02")
     handed = known.post(f"/people/{PERSON}/data", {"reason": "本人到窗口申请"}, token=committee, key=None)

@@ -3,8 +3,7 @@
 from datetime import date
 
 from contracts.governance.views.privacy import OwnStatement, OwnStatements, OwnVote, OwnVotes
-from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
-from contracts.intake.views.transcripts import Transcript
+from contracts.intake.views.cases import JoinedReport, ListedReport, OwnReports
 from contracts.registry.views.people import CorrectionView, EarlierValue, Relation, RevealView, UnitUse
 from contracts.registry.views.privacy import (
     DataRequestState,
@@ -27,8 +26,6 @@ from tests.contract.samples.common import (
     NUMBER,
     ORDER,
     PERSON,
-    PHOTO,
-    POINT,
     VOTE,
     WORKER,
 )
@@ -90,28 +87,7 @@ RECORD = PersonRecord(
     ),
 )
 REPORTS = OwnReports(
-    items=(
-        OwnReport(
-            case_id=CASE,
-            number=NUMBER,
-            state="closed",
-            reported_at=AT,
-            occurred_at=AT,
-            channel="app",
-            category="0202",
-            community="c01",
-            grid="c01-g03",
-            text="路灯不亮 <b>两盏</b>",
-            address="桥头街12号",
-            point=POINT,
-            question="是哪一侧？",
-            answer="东侧",
-            score=5,
-            resolved=True,
-            files=(PHOTO,),
-            transcripts=(Transcript(media_id=PHOTO, text="路登不亮", unheard=False),),
-        ),
-    ),
+    items=(ListedReport(case_id=CASE, state="closed"),),
     joined=(JoinedReport(case_id=MASTER, number=NUMBER, since=AT),),
     next_cursor="WzFd",
 )

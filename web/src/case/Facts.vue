@@ -93,7 +93,8 @@ const facts = computed(() => {
       </div>
     </dl>
     <p v-if="isWorkOpen && hasPlace && view && !view.address && !view.decision && !isWatchAlarm(view)">
-      {{ view.answer || view.additions?.length ? t.placeMayBeAdded : t.noAddress }}
+      <template v-if="view.withheld_parts?.place">{{ t.placeWithheld }}</template>
+      <template v-else>{{ view.answer || view.additions?.length ? t.placeMayBeAdded : t.noAddress }}</template>
       {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}
     </p>
     <p v-if="view?.supporters" class="soft">{{ t.supporters(view.supporters) }}</p>
@@ -101,7 +102,7 @@ const facts = computed(() => {
       <a :href="mapLink(view.point)" target="_blank" rel="noreferrer">{{ t.openMap }}</a>
     </p>
     <OnMap v-if="view && hasPlace" :point="view.point" :grid="view.grid" :stays-open="isInRail">
-      <p v-if="!view.point" class="soft">{{ t.gridOnly }}</p>
+      <p v-if="!view.point" class="soft">{{ view.withheld_parts?.place ? t.pointWithheld : t.gridOnly }}</p>
     </OnMap>
   </section>
 </template>

@@ -323,6 +323,8 @@ const zh = {
   openOrder: '打开工单',
   completePart: '协办办结',
   addressWithheld: '（本栏的详细地址仅经办人员可见；上报内容、办理经过和照片中仍可能有楼栋和门牌，请勿外传）',
+  placeWithheld: '具体地址不向您显示。',
+  pointWithheld: '具体位置不向您显示，图上只是所在网格。',
   noAddress: '没有具体地址。',
   placeMayBeAdded: '上报时没有填地址，请看后来的答复和补充说明。',
   askTheReporter: '找不到地点时，签收后可以给上报人打电话，或点“询问上报人”。',
@@ -697,6 +699,8 @@ const en: typeof zh = {
   completePart: 'Complete our part',
   addressWithheld:
     '(only those who handle the case see the full address here; texts and photos may still reveal the building and flat, so keep them private)',
+  placeWithheld: 'The address is withheld from you.',
+  pointWithheld: 'The exact spot is withheld from you, so the map shows only the grid.',
   noAddress: 'There is no address.',
   placeMayBeAdded: 'The report came without an address; see what was added later.',
   askTheReporter: 'If you cannot find the place, ring the reporter or send them a question once you have signed.',

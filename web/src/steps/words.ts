@@ -167,7 +167,7 @@ const zh = {
     return: '改派给谁由区指导中心决定，您的建议仅供参考。同一案件，每个部门只能退回一次。',
     redirect: '接手的部门会收到新工单。',
     recall: '原部门停止办理，请随后改派。',
-    ask_extension: '每件工单只能申请一次，由区指导中心决定。',
+    ask_extension: '每件工单只能申请一次，由区指导中心决定。信访件获准延期后，理由会告知信访人。',
     grant_extension: '上报人会收到新的期限。',
     deny_extension: '期限不变。这件工单不能再次申请延期。',
     ask_suspension: '由区指导中心决定；批准后暂停计时。',
@@ -556,7 +556,8 @@ const en: typeof zh = {
     return: 'The guidance centre decides who gets it; you can only suggest. A department can return a case once.',
     redirect: 'The department gets a new order.',
     recall: 'The department stops working. Redirect the order next.',
-    ask_extension: 'This can be asked once for each order. The guidance centre decides.',
+    ask_extension:
+      'This can be asked once for each order. The guidance centre decides. A petitioner reads your reason once it is granted.',
     grant_extension: 'The reporter is told the new due time.',
     deny_extension: 'The due time stays. The department cannot ask again for this order.',
     ask_suspension: 'The guidance centre decides. The clock stops once it agrees.',

@@ -1,6 +1,5 @@
 """The query for the cases that the caller has reported or supports."""
 
-from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple
 from uuid import UUID
@@ -16,14 +15,11 @@ from chassis.data.sql import array_of, equals_any, fetch_values, inline, json_at
 from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer
 from contracts.intake.queries import ListOwnReports, ListWithheldCases
-from contracts.intake.views.cases import JoinedReport, OwnReport, OwnReports
+from contracts.intake.views.cases import JoinedReport, ListedReport, OwnReports
 from services.intake.case.access.conditions import is_visible, select_joined_in_secret
-from services.intake.case.access.disclosure import WHOLE, hide_unreadable, is_kept_from_session
-from services.intake.case.model.case import Case, copy_fields
+from services.intake.case.access.disclosure import is_kept_from_session
 from services.intake.case.model.expressions import IS_CONFIDENTIAL
 from services.intake.case.model.tables import cases, supporters
-from services.intake.case.model.values import Stage
-from services.intake.case.queries.views import list_transcripts
 from services.intake.case.store.repository import CaseStore
 from services.visibility import get_visibility
 
@@ -42,10 +38,6 @@ NAMES_ANOTHER = sa.and_(
     # In this form, the index `cases_by_named_person` finds them.
     json_at(cases.c.proceeding, "persons").bool_op("@>")(sa.any_(array_of(_AS_PERSONS))),
 )
-_RATINGS = sa.text("""
-SELECT case_id, fixed, score FROM merged_answer
-WHERE case_id = ANY(:ids) AND fixed IS NOT NULL ORDER BY answered_at
-""")
 _MAIN = cases.alias("main")
 _IS_UNSAFE = sa.or_(
     *(text_at(cases.c.proceeding, "mediation", each) == "true" for each in ("violence", "danger"))
@@ -82,7 +74,7 @@ def list_own_reports(database: Database, principal: Principal, query: ListOwnRep
     reported_at, case_id = behind or (None, None)
     params = {"account": account, "reported_at": reported_at, "case_id": case_id, "limit": _PAGE + 1}
     with database.reading() as connection:
-        found = _add_ratings(connection, CaseStore.read(connection, _REPORTED, params))
+        found = CaseStore.read(connection, _REPORTED, params)
         joined = (
             fetch_values(connection, JoinedReport, _JOINED, {"account": account, "accounts": [account]})
             if behind is None
@@ -92,7 +84,7 @@ def list_own_reports(database: Database, principal: Principal, query: ListOwnRep
     page, further = _CURSORS.page(found, _PAGE, lambda last: _Cursor(last.report.reported_at, last.case_id))
     return OwnReports(
         items=tuple(
-            _build_view(hide_unreadable(each, WHOLE))
+            ListedReport(case_id=each.case_id, state=each.state, confidential=each.confidential)
             for each in page
             if not is_kept_from_session(principal, each)
         ),
@@ -116,21 +108,6 @@ def list_withheld_cases(
     withheld = sa.select(cases.c.case_id).where(is_visible(whole), is_visible(limited).is_not(sa.true()))
     with database.reading() as connection:
         return tuple(connection.scalars(withheld))
-
-
-def _build_view(case: Case) -> OwnReport:
-    shown = copy_fields(case, OwnReport.__struct_fields__)
-    files = (each.media_id for each in case.documents if each.stage is Stage.REPORT)
-    transcripts = list_transcripts(case, {each.media_id for each in case.unheard_recordings})
-    return OwnReport(**shown, files=tuple(files), transcripts=transcripts or msgspec.UNSET)
-
-
-def _add_ratings(connection: Connection, reports: Sequence[Case]) -> list[Case]:
-    """Return the reports, with each merged report's rating set from the reporter's latest answer."""
-    ids = [each.case_id for each in reports if each.master_id]
-    rows = connection.execute(_RATINGS, {"ids": ids}).all() if ids else []
-    said = {case_id: {"resolved": fixed, "score": score} for case_id, fixed, score in rows}
-    return [each.with_changes(**said.get(each.case_id, {})) for each in reports]
 
 
 QUERIES = (answer(ListOwnReports, list_own_reports), answer(ListWithheldCases, list_withheld_cases))

@@ -7,7 +7,14 @@ import msgspec
 
 from chassis.masking import mask_numbers
 from chassis.principal import Principal
-from contracts.intake.views.cases import CaseExcerpt, CaseView, HeldEvidence, MergedReport, TimelineEntry
+from contracts.intake.views.cases import (
+    CaseExcerpt,
+    CasePart,
+    CaseView,
+    HeldEvidence,
+    MergedReport,
+    TimelineEntry,
+)
 from contracts.intake.views.proceedings import PersonPart
 from contracts.intake.views.transcripts import Transcript
 from contracts.limits import EXCERPT_CHARACTERS
@@ -24,6 +31,7 @@ from services.intake.case.access.disclosure import (
     hide_unreadable,
 )
 from services.intake.case.access.four_eyes import list_verifiers
+from services.intake.case.access.withheld import find_readers_of_withheld
 from services.intake.case.lifecycle.advancing import Entry
 from services.intake.case.lifecycle.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle.time_limits import get_current_deadline
@@ -47,6 +55,7 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
     """Return the view of a case, limited to what the caller may see. It never names the reporter."""
     unheard = {each.media_id for each in case.unheard_recordings}
     is_bound = case.is_bound_to_device and disclosure.access is Access.ORIGINAL
+    withheld = find_readers_of_withheld(case, disclosure)
     case = hide_unreadable(case, disclosure)
     due = get_current_deadline(
         case.state, extras.wait, due_at=case.work.due_at, provisional=case.work.due_provisional
@@ -59,7 +68,8 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
         "address": case.place.address if disclosure.exactly else None,
         "mine": case.is_reported_by(principal.account),
         "danger_kinds": (is_own_danger and case.current_alarm.purposes) or msgspec.UNSET,
-        "withheld": disclosure.access in {Access.REDACTED, Access.PROGRESS},
+        "withheld": CasePart.REPORT in withheld,
+        "withheld_parts": withheld or msgspec.UNSET,
         "evidence": _to_evidence(case.documents),
         "transcripts": list_transcripts(case, unheard) or msgspec.UNSET,
         "unheard": any(each.media_id in unheard for each in case.documents) or msgspec.UNSET,

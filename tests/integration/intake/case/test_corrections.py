@@ -23,7 +23,6 @@ from contracts.intake.queries import (
     ListCases,
     ListEvidence,
     ListExcerpts,
-    ListOwnReports,
 )
 from contracts.intake.views.cases import CaseReceipt, CaseView, PageOrder
 from contracts.vocabulary import Evidence, MediaKind
@@ -38,7 +37,6 @@ from services.intake.case.queries.cases import (
     list_evidence,
     list_excerpts,
 )
-from services.intake.case.queries.own_reports import list_own_reports
 from services.intake.incident.needs.queries import get_reporter_of_danger
 from tests.integration.intake.district import (
     CLERK,
@@ -270,7 +268,7 @@ def test_added_words_are_stored_and_a_removed_photo_is_served_no_more(intake: In
     case = reported(intake)
     take(intake, AddText(command_id=uuid4(), case_id=case.case_id, text="旁边那盏也不亮"), RESIDENT)
     take(intake, RemoveEvidence(command_id=uuid4(), case_id=case.case_id, media=PHOTO.media_id), RESIDENT)
-    (own,) = list_own_reports(intake.database, RESIDENT, ListOwnReports()).items
+    own = view(intake, case, RESIDENT)
     assert [each.text for each in (*view(intake, case, OFFICER).additions, *own.additions)] == [
         "旁边那盏也不亮"
     ] * 2

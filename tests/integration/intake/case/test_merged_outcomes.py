@@ -9,10 +9,9 @@ from contracts.dispatch.events import WorkOrderOffered, WorkOrderSigned
 from contracts.intake.commands.incidents import EndIncident
 from contracts.intake.commands.outcomes import AnswerOutcome, ShareResult
 from contracts.intake.outcome_queries import GetOutcome, ListCallBacks
-from contracts.intake.queries import ListCases, ListOwnReports
+from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseReceipt, Channel
 from services.intake.case.queries.cases import list_cases
-from services.intake.case.queries.own_reports import list_own_reports
 from services.intake.incident.answers import queries
 from services.intake.incident.answers.handlers import ask_all_reporters
 from tests.integration.intake.case.test_corrections import take, view
@@ -129,13 +128,6 @@ def test_the_end_of_an_incident_asks_along_a_chain_of_merges(intake):
     ask_all_reporters(intake.database)
     assert (kinds(intake, hers)[-1], outcome(intake, hers).result) == ("outcome_asked", "已恢复。")
     assert take(intake, saying(hers), NEIGHBOUR).state == "classified"
-
-
-def test_her_rating_is_part_of_her_own_data(intake):
-    _, hers = finished(intake)
-    take(intake, saying(hers, fixed=True, score=4), NEIGHBOUR)
-    (own,) = list_own_reports(intake.database, NEIGHBOUR, ListOwnReports()).items
-    assert (own.resolved, own.score) == (True, 4)
 
 
 def test_an_upgrade_asks_nobody_who_is_too_late_to_answer(intake):

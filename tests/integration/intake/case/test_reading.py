@@ -314,7 +314,6 @@ def test_somebody_is_told_of_all_their_reports_and_of_those_that_they_joined(
     first = own_reports.list_own_reports(intake.database, RESIDENT, ListOwnReports())
     rest = own_reports.list_own_reports(intake.database, RESIDENT, ListOwnReports(cursor=first.next_cursor))
     told = (*first.items, *rest.items)
-    assert {each.number for each in told} == {each.number for each in own}
+    assert {each.case_id for each in told} == {each.case_id for each in own}
     assert (len(first.items), rest.next_cursor) == (2, None)
-    assert (told[0].text, told[0].files) == (TEXT, (PHOTO.media_id,))
     assert [each.number for each in first.joined] == [neighbours.number]

@@ -125,7 +125,6 @@ def read_by(intake: Intake, case: CaseReceipt, who: Principal) -> set[str]:
         (list_excerpts, q.ListExcerpts(case_ids=(case.case_id,))),
         (list_cases, q.ListCases()),
         (list_nearby_cases, q.ListNearbyCases(grid="c01-g01")),
-        (list_own_reports, q.ListOwnReports()),
         (list_case_notes, q.ListNotes(**of)),
         (list_earlier_cases, q.ListEarlierCases(**of)),
     ]

@@ -9,7 +9,7 @@ from prometheus_client import REGISTRY
 from contracts.intake.commands.cases import ClassifyCase, LiftConfidentiality, MarkConfidential
 from contracts.intake.commands.corrections import AddText, RemoveEvidence
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger
-from contracts.intake.queries import ListCases, ListDangers, ListOwnReports, ListTriage
+from contracts.intake.queries import ListCases, ListDangers, ListTriage
 from contracts.intake.transcript_queries import ClaimRecording, SaveTranscript
 from contracts.vocabulary import Evidence, MediaKind
 from gateway.app_services import app_services_of
@@ -197,13 +197,6 @@ def test_a_later_recording_waits_for_the_centre_once_its_transcript_mentions_sta
     assert [words(intake, case, each) for each in (WORKER, DISPATCHER)] == [[], [(accusation, True)]]
     take(intake, on(LiftConfidentiality, case))
     assert words(intake, case, WORKER) == [(accusation, True)]
-
-
-def test_a_transcript_is_among_its_reporters_own_data(intake, desk):
-    spoken(intake)
-    hear(desk, LAMP)
-    (own,) = desk.read(ListOwnReports(), RESIDENT).items
-    assert [each.text for each in own.transcripts] == [LAMP]
 
 
 def test_dangerous_words_wake_the_dispatcher_and_only_a_person_confirms(intake, desk):

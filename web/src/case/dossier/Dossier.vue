@@ -12,6 +12,8 @@ import { t } from './words'
 const props = defineProps<{ dossier: Dossier }>()
 const { view, names, lines, orders, deadlines, notes, files, seal, district } = props.dossier
 
+const withheld = view.withheld_parts ?? {}
+const lacksFiles = withheld.report || withheld.later_words || withheld.papers || withheld.result
 const reportedAt = view.reported_at
 const facts = [
   [words.number, view.number],
@@ -25,7 +27,7 @@ const facts = [
   [caseWords.lead, view.lead && names.department(view.lead, view.updated_at)],
   [t.coHandlers, view.co_handlers.map(code => names.department(code, view.updated_at)).join(' · ')],
   [t.closure, view.closure && !view.score ? caseWords.closures[view.closure] : ''],
-  [t.score, view.score ? formatScore(view.score) : t.noScore],
+  [t.score, view.score ? formatScore(view.score) : withheld.score ? t.withheld : t.noScore],
   [t.merged, view.merged?.map(({ number }) => number).join(' · ')],
 ].filter(([, value]) => value)
 </script>
@@ -43,8 +45,18 @@ const facts = [
         </tr>
       </tbody>
     </table>
+    <template v-if="view.withheld_parts">
+      <h2>{{ t.withheldParts }}</h2>
+      <p>{{ t.withheldHow }}</p>
+      <p v-for="(role, part) in withheld" :key="part">
+        {{
+          t.readBy(t.parts[part] ?? '', role === 'inspector' ? t.inspectorExports : t.ask(caseWords.roles[role!] ?? ''))
+        }}
+      </p>
+    </template>
     <h2>{{ t.report }}</h2>
-    <p v-if="view.confidential">
+    <p v-if="view.withheld && !view.text">{{ t.withheld }}</p>
+    <p v-else-if="view.confidential">
       <strong>{{ view.withheld ? t.redacted : t.confidential }}</strong>
     </p>
     <p>{{ view.text }}</p>
@@ -102,8 +114,10 @@ const facts = [
       </table>
     </template>
     <h2>{{ caseWords.notes }}</h2>
-    <p v-if="!notes?.length">{{ notes ? t.noNotes : t.withoutNotes }}</p>
-    <table v-else>
+    <p v-if="!notes">{{ t.withoutNotes }}</p>
+    <p v-else-if="view.withheld">{{ t.notesWithheld }}</p>
+    <p v-else-if="!notes.length">{{ t.noNotes }}</p>
+    <table v-if="notes?.length">
       <tbody>
         <tr v-for="note in notes" :key="note.note_id">
           <td class="narrow">{{ formatTimestamp(note.at) }}</td>
@@ -115,7 +129,8 @@ const facts = [
       </tbody>
     </table>
     <h2>{{ t.evidence }}</h2>
-    <p v-if="!files.length">{{ t.noEvidence }}</p>
+    <p v-if="lacksFiles">{{ files.length ? t.filesWithheld : t.withheld }}</p>
+    <p v-else-if="!files.length">{{ t.noEvidence }}</p>
     <figure v-for="({ label, file, content }, index) in files" :key="index">
       <figcaption>
         <strong>{{ label }}</strong>

@@ -26,7 +26,9 @@ const firstDue = computed(() => {
 })
 /** The request as far as whoever prints may read it. A spoken or withheld one is written in by hand. */
 const request = computed(() => {
-  const { text, additions = [] } = props.caseView
+  const { text, additions = [], withheld, withheld_parts: parts } = props.caseView
+  if (withheld) return []
+  if (parts?.later_words) return [text].filter(Boolean)
   return [text, ...additions.map(each => each.text)].filter(Boolean)
 })
 
@@ -38,8 +40,6 @@ const addressee = computed(() =>
 /** Whoever may not learn the name still gets the paper, addressed to "the petitioner". */
 const loadName = () => (isPetitioner ? Promise.resolve() : persons.load().catch(() => {}))
 
-/** Only the lead and the centre read the department's reason, so only they print this notice. */
-const printsExtension = hasRole('department') || hasRole('dispatcher') || hasRole('inspector')
 const extensionReason = ref('')
 async function loadExtension() {
   const [orders] = await Promise.all([
@@ -68,7 +68,7 @@ async function loadExtension() {
     <p v-if="petition.leader_post">{{ t.leaderIs(petition.leader_post) }}</p>
   </CaseSheet>
   <CaseSheet
-    v-if="printsExtension && petition.extended_on && petition.answer_by"
+    v-if="petition.extended_on && petition.answer_by"
     :title="t.sheets.extension"
     :number="caseView.number"
     :issuer="nameOfCode(caseView.lead)"

@@ -102,7 +102,9 @@ function onConcluded() {
       <p class="text">{{ view.conclusion_text }}</p>
     </div>
     <Panel :view="view" :case-view="caseView" :order="order" @done="onDone" />
-    <p v-if="!conclusion && usesOwnForms && isAnswered && view.findings?.length" class="soft">{{ t.notRecorded }}</p>
+    <p v-if="!conclusion && usesOwnForms && isAnswered && view.findings?.length" class="soft">
+      {{ caseView.withheld_parts?.result ? t.conclusionWithheld : t.notRecorded }}
+    </p>
     <BarForm v-if="openForm === 'conclusion' && allows(view, 'conclude')">
       <ConclusionForm
         :view="view"

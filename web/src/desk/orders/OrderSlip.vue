@@ -85,6 +85,7 @@ usePageClass('has-slip')
             <th>{{ t.where }}</th>
             <td colspan="3">
               <strong>{{ place }}</strong>
+              <template v-if="order.case?.withheld_parts?.place">{{ t.placeWithheld }}</template>
             </td>
           </tr>
           <tr class="matter">

@@ -18,7 +18,10 @@ const form = useForm({ draft: `export-person ${props.person.person_id}`, tabOnly
 const { values } = form
 
 async function downloadData() {
-  await download(url('/people/{person_id}/data', props.person), { body: { reason: values.reason.trim() } })
+  await download(url('/people/{person_id}/data', props.person), {
+    body: { reason: values.reason.trim() },
+    timeoutS: 120,
+  })
   emit('done', t.handedOut)
 }
 </script>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { api, download } from '../../api/client'
+import { url } from '../../api/routes'
 import type { OwnData } from '../../api/types'
 import { describeFacts } from '../../care/facts/facts'
 import { canDownload } from '../../lib/capabilities'
@@ -41,13 +42,13 @@ const formatPeriod = ({ since, until }: { since: string; until: string | null })
 const formatFieldNames = (fields: string[]) =>
   fields.map(each => t.fields[each] ?? each).join(inChinese() ? '、' : ', ')
 
-const loadData = () => loading.run(async () => (ownData.value = await api.get('/me/data')))
+const loadData = () => loading.run(async () => (ownData.value = await api.get(url('/me/data', { with_cases: false }))))
 
 const downloadAll = () =>
   loading.run(
     async () => {
       downloadState.value = 'saving'
-      await download('/me/data/file')
+      await download('/me/data/file', { timeoutS: 120 })
       downloadState.value = 'saved'
     },
     () => (downloadState.value = ''),
@@ -141,7 +142,7 @@ void loadData()
         <h2>{{ t.more }}</h2>
         <ul>
           <li>
-            <a href="/records">{{ t.reports(ownData.reports.length) }}</a>
+            <a href="/records">{{ t.reports }}</a>
           </li>
           <li v-if="ownData.statements.length > answers.length">
             <a href="/decide">{{ t.statements(ownData.statements.length - answers.length) }}</a>

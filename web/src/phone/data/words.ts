@@ -3,7 +3,7 @@ import { bilingual } from '../../words/words'
 const zh = {
   how: '这是桥头系统保存的与您有关的内容。',
   save: '下载全部资料',
-  saveHow: '一个文件，可以查看、打印，也可以用程序读取。手机不是您一个人用时，请勿下载。',
+  saveHow: '一个文件，含照片、答复和决定，可以查看、打印，也可以用程序读取。手机不是您一个人用时，请勿下载。',
   saved: '已下载。',
 
   seen: '谁看过原文',
@@ -60,7 +60,7 @@ const zh = {
   ],
 
   more: '还有',
-  reports: (n: number): string => `上报的事：${n}件`,
+  reports: '上报的事和办理经过',
   answers: '楼院议事中的答复',
   atDoor: '工作人员上门代录',
   questions: (n: number): string => `向热线或窗口的咨询：${n}条，内容见保存的文件`,
@@ -72,7 +72,8 @@ const zh = {
 const en: typeof zh = {
   how: 'This is what the system has stored about you.',
   save: 'Download my data',
-  saveHow: 'One file to read, to print, or to open with a program. Do not save it on a phone that others use.',
+  saveHow:
+    'One file with your photos, answers and decisions, to read, to print, or to open with a program. Do not save it on a phone that others use.',
   saved: 'Saved.',
 
   seen: 'Who has seen your full details',
@@ -129,7 +130,7 @@ const en: typeof zh = {
   ],
 
   more: 'Besides',
-  reports: n => `Reports: ${n}`,
+  reports: 'Your reports and what became of them',
   answers: 'Answers in consultations',
   atDoor: 'entered by staff at your door',
   questions: n => `Questions to the hotline or the window: ${n}, in the file that you can save`,

@@ -1,0 +1,122 @@
+"""Puts a case into lines for a person's file.
+
+Whatever is written in words gets a line, whichever field holds it, so a text that the case's page gains is
+in the file too. A code, a number or a date gets one if `texts.yml` has a `field_…` for it. Pure.
+"""
+
+import re
+from collections.abc import Iterator, Mapping
+from datetime import datetime
+from operator import itemgetter
+from typing import NamedTuple
+from uuid import UUID
+
+import msgspec
+
+from contracts.terms import TERMS
+from contracts.vocabulary import Name
+from gateway.own_data.views import JoinedCase, OwnReport
+from gateway.site.words import Words
+
+# What people have typed may look like a code, as the answer 302 does.
+_TYPED = frozenset({"text", "question", "answer", "reason", "address"})
+_WORDS = re.compile(r"[^\x00-\x7f]|(^| )[A-Za-z]+ ")
+_STEP_NAMES = {**TERMS.life_cycles["order"].steps, **TERMS.life_cycles["case"].steps}
+
+
+class StoryStep(NamedTuple):
+    """A step of a case or of one of its orders, with what was written and decided in it."""
+
+    at: datetime
+    title: str
+    lines: list[str]
+
+
+class Story(NamedTuple):
+    """A case's report, its steps, and the `details` that neither of them has."""
+
+    report: list[str]
+    steps: list[StoryStep]
+    details: list[str]
+
+
+class _Field(NamedTuple):
+    name: str
+    value: str
+
+    @property
+    def key(self) -> object:
+        """What makes two fields the same: words are told once, whichever fields hold them."""
+        return self.value if _WORDS.search(self.value) else self
+
+
+class StoryWriter:
+    """Writes the stories of cases in one language. `names` has those of departments."""
+
+    def __init__(self, words: Words, texts: Mapping[str, Name], names: Mapping[str, Name]) -> None:
+        self._words, self._texts, self._names = words, texts, names
+
+    def write(self, case: OwnReport | JoinedCase) -> Story:
+        """Return the story of a case."""
+        said = {"text": case.text, "address": case.address} if isinstance(case, OwnReport) else {}
+        report = self._list_fields(said)
+        steps = [(at, step, self._list_fields(detail)) for at, step, detail in _list_steps(case)]
+        told = {each.key for each in report} | {each.key for *_, fields in steps for each in fields}
+        record = msgspec.structs.replace(case.record, timeline=None)
+        everything = self._list_fields(msgspec.to_builtins(msgspec.structs.replace(case, record=record)))
+        details = {each.key: self._format(each) for each in everything if each.key not in told}
+        return Story(
+            report=[self._format(each) for each in report],
+            steps=[
+                StoryStep(at, self._name_step(step), [self._format(each) for each in fields])
+                for at, step, fields in steps
+            ],
+            details=list(details.values()),
+        )
+
+    def _list_fields(self, value: object) -> list[_Field]:
+        return list(self._walk(value, key="", label=""))
+
+    def _walk(self, value: object, *, key: str, label: str) -> Iterator[_Field]:
+        """Yield the values worth reading, each under the name of the nearest field that has a label."""
+        has_label = f"field_{key}" in self._texts
+        label = key if has_label else label
+        if key == "building":
+            return  # The address begins with its name.
+        if isinstance(value, dict):
+            for name, each in value.items():
+                yield from self._walk(each, key=name, label=label)
+        elif isinstance(value, list | tuple):
+            for each in value:
+                yield from self._walk(each, key=key, label=label)
+        elif value not in {None, ""} and (has_label or key in _TYPED or _WORDS.search(str(value))):
+            yield _Field(label, str(value))
+
+    def _format(self, field: _Field) -> str:
+        if not field.name:
+            return field.value
+        known = self._texts.get(f"{field.name}_{field.value.lower()}")
+        known = self._names.get(field.value) if field.name == "department" else known
+        return self._words(f"field_{field.name}", value=self._words.of(known) if known else field.value)
+
+    def _name_step(self, step: str) -> str:
+        return self._words.of(_STEP_NAMES[step]) if step in _STEP_NAMES else step
+
+
+def _list_steps(case: OwnReport | JoinedCase) -> list[tuple[datetime, str, dict[str, str]]]:
+    """Return the steps of a case and of its orders, oldest first."""
+    timeline, steps = case.record.timeline, []
+    history = [entry for order in case.record.orders for entry in order.history]
+    is_result_told = any(each.step == "complete" for each in history)
+    for entry in timeline.entries if timeline else ():
+        if entry.late or (is_result_told and entry.step == "work_order.completed"):
+            continue
+        detail = dict(entry.detail)
+        if entry.step == "refuse":
+            # Here the reason and the channel are codes, which the case has under these names.
+            detail |= {"refusal": detail.pop("reason", ""), "lawful_channel": detail.pop("channel", "")}
+        if timeline and "resolution_id" in detail:
+            detail["text"] = timeline.resolutions.get(UUID(detail["resolution_id"]), "")
+        steps.append((entry.at, entry.step, detail))
+    steps += [(each.at, each.step, {"department": each.department, **each.detail}) for each in history]
+    return sorted(steps, key=itemgetter(0))
