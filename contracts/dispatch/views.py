@@ -195,6 +195,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     These fields are None if the caller may not see the case now. `redirect_by` is when the dispatcher must
     have redirected a case whose order is returned or recalled.
     `is_incident` marks an incident's main case, whose `grid` lies in only one of the incident's `places`.
+    `is_private` comes with the excerpt; a client stores an order only if it is false.
     """
 
     order_id: UUID
@@ -245,6 +246,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     certain: bool | msgspec.UnsetType = msgspec.UNSET
     meaning: Meaning | msgspec.UnsetType = msgspec.UNSET
     is_incident: bool | msgspec.UnsetType = msgspec.UNSET
+    is_private: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

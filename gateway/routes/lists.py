@@ -144,6 +144,7 @@ def _with_case_excerpt(view: OrderView, excerpt: CaseExcerpt | None, previews: d
         address=excerpt.address,
         point=excerpt.point,
         is_incident=excerpt.is_incident,
+        is_private=excerpt.is_private,
         picture=excerpt.picture,
         redirect_by=excerpt.redirect_by,
         preview=preview,

@@ -38,4 +38,4 @@ def leave_unsent(page: Page, photo: Path) -> None:
     """Write a report that cannot be sent until `**/api/v1/cases` is unrouted."""
     page.route("**/api/v1/cases", lambda route: route.abort())
     report(page, f"单元门口的扶手松了 {a_word()}", photo)
-    eventually(lambda: stored_kinds(page), lambda kinds: {"answer", "entry waiting", "file"} <= kinds)
+    eventually(lambda: stored_kinds(page), lambda kinds: {"copy", "entry waiting", "file"} <= kinds)

@@ -13,6 +13,7 @@ const GROUPS = {
   common: [
     '/icon.svg',
     'api/firstLengths.ts',
+    'api/listQuery.ts',
     'district/district.ts',
     'district/lazyLetterhead.ts',
     'district/procedures/procedureOf.ts',

@@ -3,7 +3,8 @@
  * before each group shows that the mistake is the only reason. Nothing here runs.
  */
 import { api } from '../src/api/client'
-import { useQuery, useListQuery } from '../src/api/query'
+import { useListQuery } from '../src/api/listQuery'
+import { useQuery } from '../src/api/query'
 import { url } from '../src/api/routes'
 import { useStepDialog } from '../src/desk/organisation/stepDialog'
 import { enqueue } from '../src/outbox/outbox'

@@ -5,20 +5,32 @@ import { url, type Target } from '../src/api/routes'
 import { fakeServer, json, offline, refusal, type Received } from './server'
 
 const HOUR_MS = 3_600_000
-const [CASE, ORDER] = [{ case_id: 'c1' }, { order_id: 'o1' }]
+const [CASE, ORDER] = [{ case_id: 'c1', is_private: false }, { order_id: 'o1' }]
+/** An order that came without its case's excerpt has no `is_private`. */
+const PRIVATE = { case_id: 'p', version: 1, asks_you: true, excerpt: 'secret', address: 'secret', category: 'secret' }
 
 vi.mock('../src/media/photo', () => ({ fetchResized: async (address: string) => `reduced ${address}` }))
 
-/** A grid with a check, a danger, and two households of which one is due. */
+/** A grid with a check, a danger, a private matter, and two households of which one is due. */
 function district() {
-  const state = { version: 1, due: 'due', photo: 'before' }
+  const state = { version: 1, due: 'due', photo: 'before', isPrivate: false }
+  const list = (...items: object[]) => ({ items, names: { secret: { zh: 'secret' } }, next_cursor: null })
+  const own = () => ({ ...CASE, version: state.version, is_private: state.isPrivate })
   const answers = (): Record<string, object> => ({
-    '/cases': { items: [{ case_id: 'gas', version: 1, danger: true, grid: 'g1' }], next_cursor: null },
-    '/desks/checks': { items: [{ ...CASE, version: state.version }], next_cursor: null },
-    '/department/orders': { items: [{ ...ORDER, ...CASE, version: 1 }], next_cursor: null },
+    '/cases': list({ ...CASE, case_id: 'gas', version: 1, danger: true, grid: 'g1' }, { ...PRIVATE, is_private: true }),
+    '/desks/checks': list(own(), { ...PRIVATE, is_private: true }),
+    '/department/orders': list({ ...ORDER, ...own() }, { ...PRIVATE, order_id: 'p' }),
+    '/cases/search': list(PRIVATE),
+    '/cases/p': PRIVATE,
+    '/department/orders/p': PRIVATE,
     '/cases/c1/evidence': { items: [{ media_id: state.photo, kind: 'photo', stage: 'report', url: state.photo }] },
     '/department/orders/o1/evidence': { items: [{ media_id: 'm', kind: 'photo', stage: 'report', url: state.photo }] },
-    '/round': { items: [{ kind: 'visit', household: state.due }] },
+    '/round': {
+      items: [
+        { kind: 'visit', household: state.due },
+        { kind: 'promise', about: 'secret', confidential: true },
+      ],
+    },
     '/round/canvasses': { items: [] },
     '/round/homes': {
       items: ['due', 'other'].map(code => ({ code, name_zh: `${code} flat`, visits: `${code} visits` })),
@@ -79,6 +91,38 @@ test.each([
   server.handler = offline
   expect((await (await openPage()).read(() => address)).data.value).not.toBeNull()
 })
+
+test('a query stores nothing unless it asks for that, and a list never stores a search', async () => {
+  district()
+  const page = await openPage()
+  const { searchUrl, useListQuery } = await import('../src/api/listQuery')
+  const search = effectScope().run(() => useListQuery(searchUrl('/cases', '王芳'), 20, { stored: all => all }))!
+  const { data } = await page.read(() => url('/cases/{case_id}', PRIVATE))
+  expect([data.value, search.error.value]).toEqual([PRIVATE, null])
+  expect(await page.stored()).toBe('[]')
+})
+
+test.each([true, false])("the day's lists count a private matter, and nothing says what it is (%s)", async isWorker => {
+  district()
+  const page = await openPage()
+  await page.prefetchDay(isWorker)
+  expect(await page.stored()).toContain('"case_id":"p"')
+  expect(await page.stored()).not.toContain('secret')
+})
+
+test.each([true, false])(
+  'the page and the photos of a case that has become private are deleted (%s)',
+  async isWorker => {
+    const { state } = district()
+    const page = await openPage()
+    await page.prefetchDay(isWorker)
+    expect(await page.stored()).toContain('/cases/c1/timeline')
+    state.isPrivate = true
+    vi.setSystemTime(Date.now() + HOUR_MS / 2)
+    await page.prefetchDay(isWorker)
+    expect(await page.stored()).not.toMatch(/\/c1|\/o1|reduced/)
+  },
+)
 
 test('a check is fetched again only when it has changed', async () => {
   const { server, state } = district()
@@ -170,6 +214,7 @@ test("without a network one household's entries are not shown for another", asyn
 
 test('what one may no longer see does not come back without a network', async () => {
   const { server } = district()
+  await (await openPage()).prefetchDay(true)
   const { refresh } = await (await openPage()).read(() => '/round')
   server.handler = () => refusal(403, 'forbidden')
   await refresh()

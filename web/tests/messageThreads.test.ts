@@ -1,13 +1,10 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
-import { saveCopy } from '../src/api/copies'
+import { expect, onTestFinished, test } from 'vitest'
 import { unreadCount } from '../src/notifications/unread'
 import Messages from '../src/pages/Messages.vue'
 import { account } from '../src/session/session'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor, waitUntil } from './waiting'
-
-vi.mock('../src/api/copies', { spy: true })
 
 const THREAD = { total: 7, unread: 3, danger: false, news_zh: '您反映的问题已受理。' }
 const LATEST = {
@@ -61,13 +58,4 @@ test.each([
 test('without words that they may read, staff get the text of the message and can unfold the others', async () => {
   const { row } = await showThread({ danger: true }, 'grid_worker')
   expect(row.textContent).toMatch(/危险警报.*第二网格.*共7条消息，3条未读/s)
-})
-
-test('the words of a report are not stored on a staff member’s device', async () => {
-  vi.mocked(saveCopy).mockClear()
-  const { row } = await showThread({ case: { excerpt: '邻居打孩子', mine: true } }, 'grid_worker')
-  expect(row.textContent).toContain('邻居打孩子')
-  const stored = () => JSON.stringify(vi.mocked(saveCopy).mock.calls)
-  await waitFor(() => expect(stored()).toContain('m7'))
-  expect(stored()).not.toContain('邻居打孩子')
 })

@@ -23,7 +23,7 @@ vi.mock('../src/outbox/outbox', async importOriginal => {
     entries: ref([result('lamp', 'waiting'), result('drain', 'refused')]),
   }
 })
-vi.mock('../src/api/query', async original => {
+vi.mock('../src/api/listQuery', async original => {
   const { ref } = await import('vue')
   const items = ['lamp', 'drain', 'bench'].map(id => ({ order_id: id, state: 'signed', excerpt: id }))
   const recalled = [

@@ -253,12 +253,32 @@ test('an entry that the server fails on holds back its own order only', async ()
   expect(server.received.filter(({ path }) => path.endsWith('/completion'))).toEqual([])
 })
 
-test('the words of a confidential report leave the device once it has arrived', async () => {
+test('the words and pictures of a report leave the device once it has arrived, and its receipt still shows them', async () => {
   fakeServer(accept)
   const page = await openPage()
-  await page.report('a secret', { title: 'confidential', isPrivate: true })
-  expect(page.states()).toEqual(['arrived'])
-  expect(JSON.stringify(await page.store.allEntries())).not.toContain('a secret')
+  await page.report('secret words', { shots: { evidence: [{ ...photo(), preview: 'secret picture' }] } })
+  expect(page.entries.value).toMatchObject([{ state: 'arrived', number: 'N1', body: { text: 'secret words' } }])
+  expect(JSON.stringify(await page.store.allEntries())).not.toContain('secret')
+})
+
+test('the first start deletes what an earlier release has cached, and keeps unsent work and drafts whole', async () => {
+  fakeServer(offline)
+  const earlier = await openPage()
+  await earlier.report('secret words')
+  await write(earlier, 'unsent words', earlier.draft(), { shots: { evidence: [photo()] } })
+  const [unsent, sent] = earlier.entries.value
+  await earlier.store.markArrived({ ...sent!, state: 'arrived', number: 'N1' })
+  await earlier.store.saveLocal('answer bert /cases/c', { answer: { text: 'secret' }, at: Date.now() })
+  await earlier.store.saveLocal('draft anna report', { said: { text: 'half written' } })
+
+  const { store, entries } = await openPage()
+  await vi.advanceTimersByTimeAsync(200)
+  await idle()
+  expect(await store.localKeys('answer ')).toEqual([])
+  expect(JSON.stringify(await store.allEntries())).not.toContain('secret')
+  expect(entries.value).toMatchObject([{ state: 'waiting', body: unsent!.body }, { number: 'N1' }])
+  expect(await store.loadFileBytes('photo')).toBeDefined()
+  expect(await store.loadLocal('draft anna report')).toEqual({ said: { text: 'half written' } })
 })
 
 test('with a full storage a report is at risk until it has been sent from memory', async () => {

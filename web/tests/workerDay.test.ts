@@ -2,9 +2,9 @@ import { IDBFactory } from 'fake-indexeddb'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { nextTick } from 'vue'
 import { callAs } from '../src/api/call'
-import { loadCopy, saveCopy } from '../src/api/copies'
+import { loadCopy } from '../src/api/copies'
 import { entries } from '../src/outbox/outbox'
-import { DAY_LISTS, RELEASED_CHECKS } from '../src/phone/round/day/addresses'
+import { DAY_LISTS } from '../src/phone/round/day/addresses'
 import Today from '../src/phone/round/Today.vue'
 import TodayCount from '../src/phone/round/TodayCount.vue'
 import { listWatches } from '../src/phone/round/day/careTasks'
@@ -21,7 +21,14 @@ vi.mock('../src/phone/prefetch', () => ({ prefetchDay() {}, prefetchCases() {}, 
 vi.stubGlobal('indexedDB', new IDBFactory())
 
 const inDays = (days: number) => new Date(now() + days * DAY_MS).toISOString()
-const aCase = (excerpt: string, facts = {}) => ({ case_id: excerpt, excerpt, step: 3, due_at: inDays(1), ...facts })
+const aCase = (excerpt: string, facts = {}) => ({
+  case_id: excerpt,
+  excerpt,
+  is_private: false,
+  step: 3,
+  due_at: inDays(1),
+  ...facts,
+})
 const commitment = (kind: string, about: string, days: number, facts = {}) => ({
   commitment_id: about,
   kind,
@@ -153,19 +160,13 @@ test('a visit does not come back when the network goes again just after it was s
   expect(rows()).not.toContain('独居家')
 })
 
-test('the checks that an earlier release stored are listed without a network', async () => {
-  await saveCopy(RELEASED_CHECKS, { items: [LAMP] })
-  fakeServer(offline)
-  const { rows } = open()
-  await waitFor(() => expect(rows()).toEqual(['路灯']))
-})
-
 test('a confidence that she has reported is neither listed nor stored in its words', async () => {
-  const confided = aCase('挨打', { case_id: 'c', confidential: true, asks_you: true })
+  const confided = aCase('挨打', { case_id: 'c', confidential: true, is_private: true, asks_you: true })
   fakeServer(({ path }) => json({ items: path === DAY_LISTS.reports ? [confided] : [] }))
   const { rows } = open()
   await waitFor(() => expect(rows()).toEqual(['保密事项，点开查看']))
-  await waitFor(async () => expect(JSON.stringify(await loadCopy(DAY_LISTS.reports))).toMatch(/"excerpt":""/))
+  await waitFor(async () => expect(JSON.stringify(await loadCopy(DAY_LISTS.reports))).toContain('"case_id":"c"'))
+  expect(JSON.stringify(await loadCopy(DAY_LISTS.reports))).not.toContain('挨打')
 })
 
 test('the next account sees nothing of the day', async () => {

@@ -153,7 +153,7 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
     true while a question waits for the caller's answer, and `asks_if_fixed` while their merged case waits
     for them to say whether it is fixed. After a Yes it is `confirmed_fixed`. The caller's own report has the
     id of its `joined_incident`. Their own application has its `applicant_id`, and its `finding` once it is
-    decided.
+    decided. A client stores no case that `is_private`.
 
     In a search for related cases, `related` marks a case that does not contain the exact search words,
     `matches` are the words to highlight, and `excerpt` begins near the first of them.
@@ -172,6 +172,7 @@ class CaseSummary(CaseBase, frozen=True, kw_only=True):
     preview: str | None = None
     related: bool = False
     matches: tuple[str, ...] = ()
+    is_private: bool = True
 
 
 class CaseExcerpt(msgspec.Struct, frozen=True, kw_only=True):

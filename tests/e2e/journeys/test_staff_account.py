@@ -76,7 +76,7 @@ def test_a_worker_joins_keeps_unsent_work_when_her_session_expires_and_leaves_no
     page.keyboard.press("Enter")
     form.wait_for(state="detached")
     phone.open("/today")
-    eventually(lambda: stored_kinds(page), lambda kinds: "answer" in kinds)
+    eventually(lambda: stored_kinds(page), lambda kinds: "copy" in kinds)
 
     desk.reload()
     desk.get_by_role("button", name="停用账号").click()

@@ -12,7 +12,7 @@ export interface Copy<Value> {
 /** Copies expire because an offline phone never learns that its account was closed. */
 const MAX_AGE_MS = 72 * HOUR_MS
 
-const storageKey = (address: string): string => `answer ${callerId()} ${address}`
+const storageKey = (address: string): string => `copy ${callerId()} ${address}`
 /** Return a copy's age in milliseconds. It is absolute, so that setting the clock back cannot keep a copy alive. */
 export const ageOf = ({ at }: { at: number }): number => Math.abs(Date.now() - at)
 
@@ -36,10 +36,10 @@ export const dropCopy = (address: string): Promise<void> => saveLocal(storageKey
 export const cachedAddressesUnder = async (prefix: string): Promise<string[]> =>
   (await localKeys(storageKey(prefix))).map(name => name.slice(storageKey('').length))
 
-/** Delete everybody's copies that have expired. */
+/** Delete everybody's copies that have expired, and every `answer`: earlier releases stored private ones too. */
 export async function eraseExpiredCopies(): Promise<void> {
-  const expired: string[] = []
-  for (const name of await localKeys('answer '))
+  const expired = await localKeys('answer ')
+  for (const name of await localKeys('copy '))
     if (isExpired((await loadLocal<Copy<unknown>>(name)) ?? { at: 0 })) expired.push(name)
   if (expired.length) await erase([], expired)
 }

@@ -1,5 +1,5 @@
 import { computed, watchEffect } from 'vue'
-import type { ListQuery } from './query'
+import type { ListQuery } from './listQuery'
 
 type Paging = Pick<ListQuery<unknown>, 'hasMore' | 'more' | 'error' | 'refresh'>
 

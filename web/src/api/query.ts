@@ -1,8 +1,8 @@
-import { nextTick, onScopeDispose, shallowRef, toValue, watch, type ShallowRef } from 'vue'
+import { nextTick, onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
 import { sleep } from '../lib/async'
 import { call, isLocked, Problem, Unreachable } from './call'
 import { loadCopy, dropCopy, isExpired, saveCopy, type Copy } from './copies'
-import { filteredUrl, type Answer, type Filter, type Route, type Target, type Url } from './routes'
+import type { Answer, Target } from './routes'
 
 /** A query: the latest data of an API resource, and the means to reload it. */
 export interface Query<Value> {
@@ -35,10 +35,8 @@ interface QueryOptions<Address, Value> {
   ask?: (address: Address) => Promise<Value>
   /** For data that rarely changes, or whose updates the server pushes. */
   skipRefreshAll?: boolean
-  /** Never cache the data on the device. */
-  isPrivate?: boolean | (() => boolean)
-  /** Select the part of the data to cache; all of it by default. */
-  stored?: (data: Value) => Value | Promise<Value>
+  /** Keep the data on the device for offline work: all of it, or what a function selects. Nothing is kept by default. */
+  stored?: boolean | ((data: Value) => Value | Promise<Value> | undefined)
   /** Low priority: sent after the page's other requests have finished. */
   canWait?: boolean
 }
@@ -74,7 +72,7 @@ function load<Value>(address: string): Promise<Value> {
 /** Reload all data of the current page. */
 export const refreshAll = (): void => refreshers.forEach(refresh => void refresh())
 
-/** Load an API resource and keep it current. Offline, it falls back to the cached copy. */
+/** Load an API resource and keep it current. Offline, it falls back to the device's copy, if there is one. */
 export const useQuery: <T extends Target<'get'>>(
   address: () => T,
   options?: NoInfer<QueryOptions<T, Answer<T>>>,
@@ -83,7 +81,7 @@ export const useQuery: <T extends Target<'get'>>(
 /** Like `useQuery`, for any cache key; `ask` loads the value. */
 export function useCustomQuery<Address extends string, Value>(
   address: () => Address,
-  { ask = load, skipRefreshAll, isPrivate, stored, canWait }: QueryOptions<Address, Value> = {},
+  { ask = load, skipRefreshAll, stored, canWait }: QueryOptions<Address, Value> = {},
 ): Query<Value> {
   const data = shallowRef<Value | null>(null)
   const at = shallowRef(0)
@@ -128,7 +126,8 @@ export function useCustomQuery<Address extends string, Value>(
       if (current !== address() || requestId < lastResponseId) return
       lastResponseId = requestId
       set(result)
-      if (!toValue(isPrivate)) await saveCopy(current, stored ? await stored(result) : result)
+      const copy = typeof stored === 'function' ? await stored(result) : stored && result
+      if (copy) await saveCopy(current, copy)
     } catch (cause) {
       if (requestId < lastResponseId) return
       // Drop data that the user has lost access to.
@@ -148,94 +147,4 @@ export function useCustomQuery<Address extends string, Value>(
   })
   watch(address, () => void refresh(), { immediate: true })
   return { data, at, error, refresh, set }
-}
-
-const PAGE_SIZE = 20
-/** The delay before the rest of a long list is loaded, so that the page's other data comes first. */
-export const REST_OF_LIST_DELAY_MS = 300
-const MAX_PAGE_SIZE = 100
-
-interface Paged {
-  items: unknown[]
-  next_cursor: string | null
-  names?: object
-}
-
-/** The paginated routes. */
-type PagedTarget = Target<'get', { [R in Route]: Answer<R> extends Paged ? R : never }[Route]>
-
-/** Load a list whose address ends with `limit=`, in several requests if that exceeds a page. */
-export const readPages: <T extends PagedTarget>(address: T) => Promise<Answer<T>> = joinPages
-
-const SEARCH_ROUTES = { '/cases': '/cases/search', '/department/orders': '/department/orders/search' } as const
-/** Return the address of a search of a list. It is only a key for `useListQuery`, and is never sent. */
-export const searchUrl = <R extends keyof typeof SEARCH_ROUTES>(list: R, q: string, filter: Filter<R> = {}): Url<R> =>
-  filteredUrl(list, { ...filter, q })
-const isSearch = (address: string): boolean => /[?&]q=/.test(address)
-
-/** Fetch one page. A search is posted instead, because its words may be a name and proxies log URLs. */
-function readPage(address: string): Promise<Paged> {
-  if (!isSearch(address)) return call(address)
-  const [path, query] = address.split('?') as [keyof typeof SEARCH_ROUTES, string]
-  const parameters = Object.fromEntries(new URLSearchParams(query))
-  return call(SEARCH_ROUTES[path], { method: 'POST', body: { ...parameters, limit: Number(parameters.limit) } })
-}
-
-/** Fetch pages until the `limit=` that ends the address is reached, and join them into one. */
-async function joinPages<Page>(address: string): Promise<Page> {
-  const [list, count] = address.split('limit=') as [string, string]
-  let all: Paged | undefined
-  do {
-    const limit = Math.min(Number(count) - (all?.items.length ?? 0), MAX_PAGE_SIZE)
-    const page: Paged = await readPage(
-      `${list}limit=${limit}${all ? `&cursor=${encodeURIComponent(all.next_cursor!)}` : ''}`,
-    )
-    all = { ...page, items: [...(all?.items ?? []), ...page.items], names: { ...all?.names, ...page.names } }
-  } while (all.next_cursor && all.items.length < Number(count))
-  return all as Page
-}
-
-/** A list that grows when somebody asks for more. */
-export interface ListQuery<Page> extends Query<Page> {
-  hasMore: () => boolean
-  more: () => void
-}
-
-type ListOptions<Page> = Pick<QueryOptions<string, Page>, 'isPrivate' | 'stored'> & { first?: number }
-
-/** Read a list `step` rows at a time. The `first` rows load at once, and the rest of the first step soon after. */
-export const useListQuery = useExpandableList as <T extends PagedTarget>(
-  address: T | (() => T),
-  step?: number,
-  options?: NoInfer<ListOptions<Answer<T>>>,
-) => ListQuery<Answer<T>>
-
-function useExpandableList<Page extends Paged>(
-  address: string | (() => string),
-  step = PAGE_SIZE,
-  { first = Math.min(step, PAGE_SIZE), ...options }: ListOptions<Page> = {},
-): ListQuery<Page> {
-  const limit = shallowRef(first)
-  const current = (): string => toValue(address)
-  const listQuery = useCustomQuery<string, Page>(
-    () => `${current()}${current().includes('?') ? '&' : '?'}limit=${limit.value}`,
-    { ask: joinPages, isPrivate: () => isSearch(current()), ...options },
-  )
-  let timer: ReturnType<typeof setTimeout> | undefined
-  function resetLimit(): void {
-    clearTimeout(timer)
-    timer = undefined
-    limit.value = first
-  }
-  watch(current, resetLimit, { flush: 'sync' })
-  watch(listQuery.data, result => {
-    if (result?.next_cursor)
-      timer ??= setTimeout(() => (limit.value = Math.max(limit.value, step)), REST_OF_LIST_DELAY_MS)
-  })
-  onScopeDispose(() => clearTimeout(timer))
-  return {
-    ...listQuery,
-    hasMore: () => !!listQuery.data.value?.next_cursor,
-    more: () => void (limit.value += limit.value < MAX_PAGE_SIZE ? step : MAX_PAGE_SIZE),
-  }
 }

@@ -1,6 +1,7 @@
-/** Downloads the day's work to the phones of field staff. */
+/** Downloads the day's work to the phones of field staff, and deletes old copies from every device. */
 import { watch } from 'vue'
 import { eraseExpiredCopies } from '../api/copies'
+import { afterPageLoads } from '../api/query'
 import { wideScreen } from '../router/router'
 import { account, hasRole } from '../session/session'
 
@@ -15,6 +16,7 @@ function downloadDaysWork(): void {
 
 const scheduleDownload = () => setTimeout(downloadDaysWork, DOWNLOAD_DELAY_MS)
 
+void afterPageLoads().then(eraseExpiredCopies)
 watch(account, scheduleDownload)
 addEventListener('online', scheduleDownload)
 // A phone's page stays open for days.

@@ -10,7 +10,7 @@ import WatchCard from './WatchCard.vue'
 
 /** Lists the user's neighbour watches, or those of a household or case. The slot is the empty state. */
 const props = defineProps<{ filter?: Query<'/watches'> }>()
-const { data, error, refresh } = useQuery(() => url('/watches', props.filter ?? {}), { isPrivate: !!props.filter })
+const { data, error, refresh } = useQuery(() => url('/watches', props.filter ?? {}), { stored: !props.filter })
 
 // A watch's case has no street address. Offline, take it from the watches cached on the worker's phone.
 watch(error, async error => {

@@ -20,7 +20,7 @@ const ALARM_PATH = '/desk'
 /** A hidden tab gets no live updates, and the cockpit refreshes only once a minute. */
 const REFRESH_MS = 20_000
 
-const { data: dangers, refresh } = useQuery(() => '/desks/dangers', { isPrivate: true, canWait: true })
+const { data: dangers, refresh } = useQuery(() => '/desks/dangers', { canWait: true })
 const count = computed(() => dangers.value?.items.length ?? 0)
 const certainty = computed(() => highestCertainty(dangers.value?.items ?? []))
 const first = computed(() => [...(dangers.value?.items ?? [])].sort(byCertainty)[0])

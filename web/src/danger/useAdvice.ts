@@ -8,7 +8,6 @@ import { adviceFor, type DangerKinds } from './advice'
 export function useAdvice(caseId: () => string | undefined, known: () => DangerKinds): ComputedRef<string> {
   const { data } = useCustomQuery(() => caseId() ?? '', {
     ask: async case_id => (case_id ? api.get(url('/cases/{case_id}', { case_id })) : null),
-    isPrivate: true,
   })
   return computed(() => adviceFor(data.value?.danger_kinds ?? known()))
 }

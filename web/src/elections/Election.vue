@@ -27,7 +27,6 @@ const OfficePanel = defineAsyncComponent(() => import('./office/OfficePanel.vue'
 
 const recordQuery = useCustomQuery(() => `election ${props.electionId}`, {
   ask: () => loadElection(props.electionId),
-  isPrivate: true,
 })
 const { data: record, refresh } = recordQuery
 const election = computed(() => record.value!.election)

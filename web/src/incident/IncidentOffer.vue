@@ -24,7 +24,7 @@ const emit = defineEmits<{ changed: [draft: JoiningDraft] }>()
 
 const isChosen = computed(() => props.draft?.incident === props.incident.incident_id)
 const isAtHome = !props.draft && !props.prefill && hasRole('resident')
-const ownCases = isAtHome ? useQuery(() => url('/cases', { mine: true, limit: 20 }), { isPrivate: true }).data : null
+const ownCases = isAtHome ? useQuery(() => url('/cases', { mine: true, limit: 20 })).data : null
 const ownReport = computed(() =>
   ownCases?.value?.items.find(each => each.joined_incident === props.incident.incident_id),
 )

@@ -2,7 +2,7 @@ import { call, callerId, isFinalRefusal, Problem } from '../api/call'
 import { getResponse, postWithKey } from '../api/client'
 import { uuid } from '../lib/uuid'
 import * as store from '../storage/store'
-import type { Attachment, Entry, Kind, Version } from '../storage/store'
+import type { Attachment, Entry, Version } from '../storage/store'
 import { isTimeKnown, now, toServerTime } from '../time/clock'
 import { words } from '../words/words'
 import { uploadResumable } from './resumable'
@@ -58,33 +58,31 @@ const appendVersion = (versions: Version[] = [], version: Version): Version[] =>
   version,
 ]
 
-/** The content of these entries is deleted from the device once they have arrived. */
-const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 'update']
-
-/** Return the changes that strip an anonymous report's content, so that the phone's next user cannot read it. */
-export const strippedContent = ({ kind, attachments }: Entry): Partial<Entry> => ({
-  title: words.entryKinds[kind],
-  body: { anonymous: true },
+/**
+ * Return the changes that remove what was written from an entry that has arrived. The phone cannot tell whether a
+ * report will turn out to be private, so it keeps the words and pictures of none.
+ */
+export const strippedContent = (entry: Entry): Partial<Entry> => ({
+  title: words.entryKinds[entry.kind],
+  body: keptBody(entry),
   sent: null,
+  unanswered: [],
   form: null,
-  attachments: attachments.map(each => ({ ...each, preview: '', mediaId: null })),
+  attachments: entry.attachments.map(each => ({ ...each, preview: '', mediaId: null })),
 })
 
+function keptBody({ kind, body }: Entry): Entry['body'] {
+  // Its result ticks off the target until the list can be read again.
+  if (kind === 'canvass') return { ...body, note: '' }
+  return body.anonymous ? { anonymous: true } : {}
+}
+
 function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
-  const isAboutHousehold = HOUSEHOLD_KINDS.includes(entry.kind) || !!entry.form?.address.startsWith('/diary')
   return {
     ...entry,
-    ...((entry.isPrivate || isAboutHousehold) && { body: {}, sent: null, form: null }),
-    // Its result ticks off the target until the list can be read again.
-    ...(entry.kind === 'canvass' && {
-      body: { ...entry.body, note: '' },
-      attachments: entry.attachments.map(each => ({ ...each, preview: '' })),
-    }),
-    ...(isAboutHousehold && { title: words.entryKinds[entry.kind] }),
-    ...(!!entry.body.anonymous && strippedContent(entry)),
+    ...strippedContent(entry),
     state: 'arrived',
     problem: null,
-    unanswered: [],
     number: receipt?.number ?? null,
     isDanger: !!receipt?.danger,
     ...(receipt?.danger_kinds && { dangerKinds: receipt.danger_kinds }),

@@ -30,8 +30,6 @@ interface Request {
   /** The files of each field of the request. */
   shots?: Record<string, MediaFile[]>
   caseId?: string | null
-  /** Delete the content from the device once it has arrived. */
-  isPrivate?: boolean
   /** The draft that it came from, which is cleared. */
   draft?: { key: () => string; form: () => FormSnapshot | null; clear: () => void }
   /** Follow-up requests. `{case_id}` in their paths is the case that this request creates. */
@@ -79,9 +77,10 @@ export const connection = computed((): Progress | 'signed-out' => {
 /** Load an account's outbox and start sending it. */
 export async function openOutbox(account: string): Promise<void> {
   owner = account
-  // A stored anonymous report may still have its text.
-  for (const { key, state, body, sent } of await store.allEntries())
-    if (state === 'arrived' && body.anonymous && (sent || body.text)) await store.updateEntry(key, strippedContent)
+  // Earlier releases kept the content of what had arrived.
+  for (const { key, state, body, sent, attachments } of await store.allEntries())
+    if (state === 'arrived' && (sent || body.text || attachments.some(({ preview }) => preview)))
+      await store.updateEntry(key, strippedContent)
   await refresh()
   await prune()
   void flushOutbox()
@@ -249,7 +248,6 @@ function createEntry(submission: Request, account: string, key: string, form: Fo
     problem: null,
     number: null,
     form: form && correctionForm(form, key),
-    ...(submission.isPrivate && { isPrivate: true }),
   }
 }
 
@@ -304,7 +302,17 @@ async function refreshAllTabs(): Promise<void> {
 
 async function refresh(): Promise<void> {
   const stored = (await store.allEntries()).filter(entry => entry.owner === owner)
-  entries.value = stored.sort((a, b) => b.keptAt - a.keptAt)
+  entries.value = stored.map(withShownContent).sort((a, b) => b.keptAt - a.keptAt)
+}
+
+/** No receipt shows what was sent in these. */
+const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 'update']
+
+/** Storage loses an entry's content on arrival. The open page keeps it in memory, for the receipt. */
+function withShownContent(entry: Entry): Entry {
+  const hasReceipt = entry.state === 'arrived' && !entry.body.anonymous && !HOUSEHOLD_KINDS.includes(entry.kind)
+  const shown = hasReceipt && entries.value.find(({ key }) => key === entry.key)
+  return shown ? { ...entry, title: shown.title, body: shown.body, attachments: shown.attachments } : entry
 }
 
 /** Delete old delivered entries and orphaned files. */

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
-import { searchUrl, useListQuery } from '../api/query'
+import { searchUrl, useListQuery } from '../api/listQuery'
 import { url } from '../api/routes'
 import { listSections } from '../desk/desks'
 import { t as deskWords } from '../desk/frame/words'

@@ -1,14 +1,15 @@
 <script setup lang="ts">
 import { defineAsyncComponent, watch } from 'vue'
-import { refreshAll, useQuery, useListQuery } from '../api/query'
+import { useListQuery } from '../api/listQuery'
+import { refreshAll, useQuery } from '../api/query'
 import { url } from '../api/routes'
-import type { MessagePage, MessageView } from '../api/types'
+import type { MessageView } from '../api/types'
 import { useOwnTitles } from '../case/own/title'
 import { markThreadRead } from '../notifications/threads'
 import { unreadCount } from '../notifications/unread'
 import PhoneFrame from '../phone/Frame.vue'
 import { navigate, hasDesk, wideScreen } from '../router/router'
-import { hasRole, isStaff } from '../session/session'
+import { hasRole } from '../session/session'
 import Listing from '../ui/Listing.vue'
 import { words } from '../words/words'
 import { findDestination } from './messages/destination'
@@ -20,20 +21,7 @@ const AnnouncedUpdates = defineAsyncComponent(() => import('../incident/Announce
 const isAtDesk = hasDesk.value && wideScreen.matches
 const Frame = isAtDesk ? defineAsyncComponent(() => import('../desk/frame/MessagesFrame.vue')) : PhoneFrame
 
-/** Staff read what others have confided, so their devices store the threads without titles. */
-const withoutTitles = (page: MessagePage): MessagePage => ({
-  ...page,
-  items: page.items.map(({ thread, ...message }) => {
-    if (!thread) return message
-    const { total, unread, danger, news_zh, news_en } = thread
-    return { ...message, thread: { total, unread, danger, news_zh, news_en } }
-  }),
-})
-const threadsQuery = useListQuery(
-  url('/messages', { everything: true, threads: true }),
-  undefined,
-  isStaff() ? { stored: withoutTitles } : {},
-)
+const threadsQuery = useListQuery(url('/messages', { everything: true, threads: true }))
 watch(threadsQuery.data, page => (unreadCount.value = page?.unread_threads ?? unreadCount.value))
 const announcements = hasRole('resident') ? useQuery(() => '/announcements').data : null
 const titleOfCase = useOwnTitles()

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Component } from 'vue'
+import { watch, type Component } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { preloadComponent } from '../lib/preload'
@@ -19,6 +19,12 @@ const Case = preloadComponent<Component>(() =>
 const orderQuery = useQuery(() => url('/department/orders/{order_id}', { order_id: orderId }))
 const order = orderQuery.data
 const { chosen, choose } = useChoice()
+
+// After a step, the phone's copy of the page must not offer it again.
+watch(order, (current, earlier) => {
+  if (!isAtDesk && current && earlier && current.version > earlier.version)
+    import('../phone/prefetch').then(({ prefetchOrders }) => prefetchOrders([current])).catch(() => {})
+})
 </script>
 
 <template>

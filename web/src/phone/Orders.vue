@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, effectScope, ref, shallowRef, watch } from 'vue'
 import { callerId } from '../api/call'
-import { searchUrl, useListQuery } from '../api/query'
+import { searchUrl, useListQuery } from '../api/listQuery'
 import { url } from '../api/routes'
 import type { OrderPage } from '../api/types'
 import { nameClock } from '../case/city/words'
@@ -23,20 +23,25 @@ import { t as orderWords } from './orders/words'
 import Frame from './Frame.vue'
 import LastCompletion from './orders/LastCompletion.vue'
 import OutboxEntries from './OutboxEntries.vue'
+import { redactPrivateMatters } from './offlineCopy'
 import { prefetchOrders } from './prefetch'
 
 // A department's open orders. A search also finds finished ones.
 
 const DepartmentTools = defineAsyncComponent(() => import('../case/steering/DepartmentTools.vue'))
 const MissingTexts = defineAsyncComponent(() => import('../case/steering/MissingTexts.vue'))
+const STORED = { stored: redactPrivateMatters<OrderPage> }
 const search = ref('')
 /** The orders that await signing or, during a search, its results. */
-const offeredOrSearchQuery = useListQuery(() =>
-  search.value
-    ? searchUrl('/department/orders', search.value)
-    : url('/department/orders', { state: 'offered', order: 'due' }),
+const offeredOrSearchQuery = useListQuery(
+  () =>
+    search.value
+      ? searchUrl('/department/orders', search.value)
+      : url('/department/orders', { state: 'offered', order: 'due' }),
+  undefined,
+  STORED,
 )
-const signedQuery = useListQuery(url('/department/orders', { state: 'signed', order: 'due' }))
+const signedQuery = useListQuery(url('/department/orders', { state: 'signed', order: 'due' }), undefined, STORED)
 // If these lists are truncated, the user's own orders are loaded separately.
 const myOrdersQuery = shallowRef<typeof signedQuery>()
 const scope = effectScope()
@@ -44,7 +49,7 @@ watch(
   () => offeredOrSearchQuery.hasMore() || signedQuery.hasMore(),
   () =>
     (myOrdersQuery.value = scope.run(() =>
-      prefetchWhenLoaded(useListQuery(url('/department/orders', { mine: true, order: 'due' }), 100)),
+      prefetchWhenLoaded(useListQuery(url('/department/orders', { mine: true, order: 'due' }), 100, STORED)),
     )),
   { once: true },
 )

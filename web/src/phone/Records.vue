@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { useListQuery } from '../api/query'
+import { useListQuery } from '../api/listQuery'
 import { url } from '../api/routes'
 import { isLiveDanger, isPossibleDanger, lacksPlace, needsAdvice } from '../danger/state'
 import { useAdvice } from '../danger/useAdvice'
@@ -14,7 +14,7 @@ import { words } from '../words/words'
 import CaseRows from './CaseRows.vue'
 import Frame from './Frame.vue'
 import OutboxEntries from './OutboxEntries.vue'
-import { redactReports } from './round/day/offlineCopy'
+import { redactPrivateMatters } from './offlineCopy'
 import { t } from './records/words'
 
 // The user's own cases and unsent entries, with advice if one of them is a danger.
@@ -31,7 +31,7 @@ const WindowLimits = defineAsyncComponent(() => import('../signin/window/WindowL
 const casesQuery = useListQuery(
   url('/cases', { mine: true }),
   undefined,
-  hasRole('grid_worker') ? { stored: redactReports } : {},
+  hasRole('grid_worker') ? { stored: redactPrivateMatters } : {},
 )
 const latestCase = computed(() => casesQuery.data.value?.items[0])
 const ENDED_STATES = ['closed', 'archived', 'refused', 'cancelled']

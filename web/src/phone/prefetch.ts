@@ -1,15 +1,14 @@
-/** Prefetches the day's cases, orders and households, so that their pages open offline. */
+/** Prefetches the day's cases, orders and households, so that their pages open offline. Private matters do not. */
 import { callerId, Problem } from '../api/call'
 import { api } from '../api/client'
 import { ageOf, cachedAddressesUnder, loadCopy, dropCopy, saveCopy } from '../api/copies'
-import { url, type Answer, type Target } from '../api/routes'
+import { url, type Answer, type Query, type Target } from '../api/routes'
 import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round } from '../api/types'
 import { evictPicturesExcept, cachePicture, loadCachedPicture, photosToCache } from '../media/pictureCache'
 import { dueHouseholds, latestEntriesUrl, redactDiary, redactHomes, redactLedger } from '../place/offlineLedger'
 import { HOUR_MS, MINUTE_MS, isPast } from '../time/clock'
-import { redactCanvasses } from './canvass/offlineCopy'
-import { DAY_LISTS } from './round/day/addresses'
-import { redactReports } from './round/day/offlineCopy'
+import { mayBeStored, redactPrivateMatters, redactRound } from './offlineCopy'
+import { DAY_LISTS, redactDayList } from './round/day/addresses'
 
 /** Unchanged data is refetched after this time, so that it stays cached for nearly three days offline. */
 const FRESH_MS = HOUR_MS
@@ -36,7 +35,7 @@ function runQueued(work: () => Promise<unknown>): Promise<void> {
 /** Fetch and store an answer; null if it is refused, as for a case that has moved on. Throws: Unreachable, Problem. */
 async function fetchAndCache<T extends Target<'get'>>(
   address: T,
-  redact?: (answer: Answer<T>) => Promise<Answer<T>>,
+  redact?: (answer: Answer<T>) => unknown,
 ): Promise<Answer<T> | null> {
   const owner = callerId()
   try {
@@ -95,7 +94,8 @@ async function fetchPhotos(lists: Target<'get'>[]): Promise<EvidenceFile[]> {
 }
 
 /** Cache the cases' pages and photos, and return the photos. */
-async function fetchCases(cases: CasePage['items']): Promise<EvidenceFile[]> {
+async function fetchCases(listed: CasePage['items']): Promise<EvidenceFile[]> {
+  const cases = listed.filter(mayBeStored)
   for (const each of cases)
     await fetchPage(url('/cases/{case_id}', each), each.version, [
       ...historyUrls(each),
@@ -106,7 +106,8 @@ async function fetchCases(cases: CasePage['items']): Promise<EvidenceFile[]> {
 }
 
 /** Cache the orders' pages and photos, and return the photos. */
-async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> {
+async function fetchOrders(listed: OrderPage['items']): Promise<EvidenceFile[]> {
+  const orders = listed.filter(mayBeStored)
   if (orders.length && !(await isFresh('/department/colleagues'))) await fetchAndCache('/department/colleagues')
   for (const each of orders)
     await fetchPage(url('/department/orders/{order_id}', each), each.version, [
@@ -117,11 +118,27 @@ async function fetchOrders(orders: OrderPage['items']): Promise<EvidenceFile[]> 
   return fetchPhotos(orders.map(each => url('/department/orders/{order_id}/evidence', each)))
 }
 
+/** Delete the pages of all other cases and orders, and of those that have become private. */
+async function evictPagesExcept(matters: (CasePage | OrderPage)['items'][number][]): Promise<void> {
+  const ids = matters.filter(mayBeStored).flatMap(each => [each.case_id, 'order_id' in each && each.order_id])
+  for (const prefix of ['/cases/', '/department/orders/'])
+    for (const address of await cachedAddressesUnder(prefix))
+      if (!ids.includes(address.slice(prefix.length).split('/')[0]!)) await dropCopy(address)
+}
+
+const fetchDayList = <Name extends keyof typeof DAY_LISTS>(name: Name) =>
+  fetchAndCache<(typeof DAY_LISTS)[Name]>(DAY_LISTS[name], answer => redactDayList(name, answer))
+
+const fetchOrderList = async (filter: Query<'/department/orders'>): Promise<OrderPage['items']> => {
+  const address = url('/department/orders', { ...filter, order: 'due', limit: PAGE_SIZE })
+  return (await fetchAndCache(address, redactPrivateMatters))?.items ?? []
+}
+
 /** Cache every household's address, and the details of those due today. Drop the details of the others. */
 async function fetchHouseholds(round: Round): Promise<void> {
   const due = dueHouseholds(round)
   if (await isFresh<string[]>(HOUSEHOLDS_MARKER, copy => copy.join() === due.join())) return
-  await saveCopy('/round', round)
+  await saveCopy('/round', redactRound(round))
   for (const address of await cachedAddressesUnder('/diary')) {
     const copy = await loadCopy<DiaryPage>(address)
     const redacted = copy && (await redactDiary(copy.answer))
@@ -143,26 +160,25 @@ export const prefetchDay = (isGridWorker: boolean): Promise<void> =>
   runQueued(async () => {
     if (await isFresh(DAY_MARKER, undefined, LISTS_FRESH_MS)) return
     if (isGridWorker) {
-      const dangers = await fetchAndCache(DAY_LISTS.dangers)
-      const checks = await fetchAndCache(DAY_LISTS.checks)
-      const round = await fetchAndCache(DAY_LISTS.round)
-      await fetchAndCache(DAY_LISTS.canvasses, redactCanvasses)
-      await fetchAndCache(DAY_LISTS.watches)
+      const dangers = await fetchDayList('dangers')
+      const checks = await fetchDayList('checks')
+      const round = await fetchDayList('round')
+      await fetchDayList('canvasses')
+      await fetchDayList('watches')
       if (round) await fetchHouseholds(round)
-      const reports = await fetchAndCache(DAY_LISTS.reports, redactReports)
-      await fetchAndCache(DAY_LISTS.handedOver)
-      await fetchAndCache(DAY_LISTS.volunteers)
-      const questions = reports?.items.filter(each => each.asks_you && !each.confidential) ?? []
+      const reports = await fetchDayList('reports')
+      await fetchDayList('handedOver')
+      await fetchDayList('volunteers')
+      const questions = reports?.items.filter(each => each.asks_you) ?? []
       const cases = [...(dangers?.items ?? []), ...(checks?.items.slice(0, PAGE_SIZE) ?? []), ...questions]
+      await evictPagesExcept(cases)
       await evictPicturesExcept(await fetchCases(cases))
     } else {
       const orders: OrderPage['items'] = []
-      for (const state of ['signed', 'offered'] as const)
-        orders.push(
-          ...((await fetchAndCache(url('/department/orders', { state, order: 'due', limit: PAGE_SIZE })))?.items ?? []),
-        )
-      const mine = await fetchAndCache(url('/department/orders', { mine: true, order: 'due', limit: PAGE_SIZE }))
-      await evictPicturesExcept(await fetchOrders([...(mine?.items ?? []), ...orders]))
+      for (const filter of [{ mine: true }, { state: 'signed' }, { state: 'offered' }] as const)
+        orders.push(...(await fetchOrderList(filter)))
+      await evictPagesExcept(orders)
+      await evictPicturesExcept(await fetchOrders(orders))
     }
     await saveCopy(DAY_MARKER, true)
   })

@@ -7,7 +7,7 @@ export async function eraseCopies(account: string): Promise<void> {
   const awaited = new Set(own.filter(({ state }) => state !== 'arrived').map(({ after }) => after))
   await erase(
     own.filter(({ key, state }) => state === 'arrived' && !awaited.has(key)),
-    await localKeys(`answer ${account} `),
+    await localKeys(`copy ${account} `),
   )
 }
 

@@ -1,9 +1,8 @@
 import { shallowRef, watch } from 'vue'
 import { callAs, callerId, endReason, isLocked, Problem, signedOut, isFinalRefusal } from '../api/call'
 import { api } from '../api/client'
-import { eraseExpiredCopies } from '../api/copies'
 import { startLiveUpdates } from '../api/live'
-import { afterPageLoads, refreshAll } from '../api/query'
+import { refreshAll } from '../api/query'
 import { url } from '../api/routes'
 import type { Account, CategoryView, PlaceView } from '../api/types'
 import { openOutbox } from '../outbox/outbox'
@@ -155,7 +154,6 @@ export async function startSession(who: Account, { locked = false } = {}): Promi
   await saveLocal('account', who)
   void openOutbox(who.account_id)
   void refreshReferenceData()
-  void afterPageLoads().then(eraseExpiredCopies)
   if (!who.by_window_code && who.guest !== 'lookup_code') startLiveUpdates(refreshAccount)
   // Protects the outbox from eviction. Firefox prompts for it, so it waits until sign-in.
   void navigator.storage?.persist?.()

@@ -5,7 +5,7 @@ import { all, get, keys, unwritten, update, write, type Change } from './databas
 /**
  * - `waiting`: it is sent as soon as the system can be reached.
  * - `refused`: the system has said no, or its owner has held it back to change it; a person corrects it or deletes it.
- * - `arrived`: the system has it; its files are gone from this device.
+ * - `arrived`: the system has it; its words and files are gone from this device.
  *
  * There is no `sending`: a browser that is killed would leave it behind.
  */
@@ -99,8 +99,6 @@ export interface Entry {
   isRepeat?: boolean
   /** The form it was made with, so that it can be corrected. */
   form: FormSnapshot | null
-  /** Delete the content from the device once it has arrived. */
-  isPrivate?: boolean
 }
 
 /** A request as it was sent. */

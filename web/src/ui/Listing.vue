@@ -2,7 +2,8 @@
 import { computed } from 'vue'
 import { errorMessage } from '../api/action'
 import { isFinalRefusal, Problem } from '../api/call'
-import type { ListQuery, Query } from '../api/query'
+import type { ListQuery } from '../api/listQuery'
+import type { Query } from '../api/query'
 import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 

@@ -87,6 +87,7 @@ export const en: typeof zh = {
   needsWords: 'Please write a few words about it.',
   noWords: 'No description',
   unclassified: 'An unclassified report',
+  privateMatter: 'A private matter; it needs a network',
   recordDispute: 'Record a dispute',
   correct: 'Correct',
 

@@ -83,6 +83,7 @@ export const zh = {
   needsWords: '请写几个字说明情况。',
   noWords: '没有文字说明',
   unclassified: '一件未分类的上报',
+  privateMatter: '不公开的事项，联网后查看',
   recordDispute: '登记纠纷调解',
   correct: '修改后再发',
   dangerNow: '有人可能有生命危险，请立即处置。',

@@ -412,6 +412,7 @@ def _add_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> Case
         excerpt=excerpt.excerpt,
         address=excerpt.address,
         picture=excerpt.picture,
+        is_private=excerpt.is_private,
         mine=case.is_reported_by(principal.account),
         asks_you=case.is_reported_by(principal.account)
         and case.report.question_open

@@ -6,8 +6,7 @@ import type { History, HistoryEntry } from '../../api/types'
 export type HistorySubject = { place: string } | { person_id: string }
 
 /** Load the open matters and the newest entries. They are never stored on the device. */
-export const useHistory = (subject: HistorySubject): Query<History> =>
-  useQuery(() => url('/homes/history', subject), { isPrivate: true })
+export const useHistory = (subject: HistorySubject): Query<History> => useQuery(() => url('/homes/history', subject))
 
 /** The people whom entries name by id. */
 export type Members = readonly { person_id: string; name: string }[]

@@ -20,6 +20,5 @@ export const buildDiaryReport = (
     ...(home && { household: home.code, address: home.name_zh }),
     ...(confidential && { confidential }),
   },
-  isPrivate: confidential,
   times: { occurred_at: Date.now() },
 })

@@ -21,7 +21,6 @@ const MAX_OWNERS = 10
 const page = hasRole('clerk')
   ? useCustomQuery<string, UnitPage>(() => `units ${household}`, {
       ask: () => api.get(url('/units', { place: household, limit: 100 })),
-      isPrivate: true,
     }).data
   : null
 const units = computed(() =>

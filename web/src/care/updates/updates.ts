@@ -1,5 +1,6 @@
 import { api } from '../../api/client'
-import { useCustomQuery, useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
+import { useCustomQuery } from '../../api/query'
 import type { GridResidents, NewOwner, RegisterUpdateView, UpdateDetails, UpdateDetailsGiven } from '../../api/types'
 import { FieldErrors } from '../../forms/form'
 import { localDay } from '../../time/calendar'
@@ -14,10 +15,9 @@ import { t } from './words'
 export const useDoor = (household: () => string, withFacts = false) =>
   useCustomQuery<string, GridResidents>(() => `door ${household()}`, {
     ask: () => api.post('/round/residents/search', { household: household(), with_facts: withFacts }),
-    isPrivate: true,
   })
 
-export const useUpdates = () => useListQuery('/register-updates', undefined, { isPrivate: true })
+export const useUpdates = () => useListQuery('/register-updates')
 
 export const isArrival = (kind: string | null): boolean => kind === 'move_in' || kind === 'birth'
 

@@ -41,7 +41,7 @@ const EXCERPT_LENGTH = 30
 const UNCLASSIFIED_STATES = ['reported', 'awaiting_reporter']
 
 const isRepeat = !!props.only && inject(HAS_PAGE_ALARM, false)
-const dangersQuery = useQuery(() => '/desks/dangers', { isPrivate: true })
+const dangersQuery = useQuery(() => '/desks/dangers')
 /** By case id, the version that was answered here. Only a newer version raises the alarm again. */
 const answeredVersions = shallowReactive(new Map<string, number>())
 const isUnanswered = ({ case_id: id, version }: OpenDanger): boolean =>

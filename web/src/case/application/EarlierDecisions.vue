@@ -12,7 +12,7 @@ import { describeState, findSame } from './status'
 /** For the window: an applicant's other applications, and how each was decided. */
 const props = defineProps<{ applicant: string; except?: string; service?: string | undefined }>()
 
-const { data } = useQuery(() => url('/applications', { applicant: props.applicant }), { isPrivate: true })
+const { data } = useQuery(() => url('/applications', { applicant: props.applicant }))
 const items = computed(() => data.value?.items.filter(({ case_id }) => case_id !== props.except))
 const same = computed(() => (props.service ? findSame(items.value ?? [], props.service) : undefined))
 const describe = (each: ApplicationSummary): string =>

@@ -5,7 +5,7 @@ import ApplicationCards from './ApplicationCards.vue'
 
 /** The progress of the applications that an errand has brought to the window. */
 const props = defineProps<{ errand: string }>()
-const { data } = useQuery(() => url('/applications', { errand: props.errand }), { isPrivate: true })
+const { data } = useQuery(() => url('/applications', { errand: props.errand }))
 </script>
 
 <template>

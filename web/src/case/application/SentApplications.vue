@@ -5,7 +5,7 @@ import ApplicationCards from './ApplicationCards.vue'
 import { t } from './sending/words'
 
 /** The applications that residents have sent and the window has to check, oldest first. */
-const { data } = useQuery(() => '/applications', { isPrivate: true })
+const { data } = useQuery(() => '/applications')
 const items = computed(() => (data.value?.items ?? []).filter(each => each.to_check).reverse())
 </script>
 

@@ -23,7 +23,7 @@ const props = defineProps<{ caseId: string; files: EvidenceFile[] }>()
 const CAUSES = ['requested', 'third_party', 'mistake'] as const
 const POLL_INTERVAL_MS = 1000
 const path = url('/cases/{case_id}/erasures', { case_id: props.caseId })
-const { data: erasures, refresh } = useQuery(() => path, { isPrivate: true, canWait: true })
+const { data: erasures, refresh } = useQuery(() => path, { canWait: true })
 const form = useForm({
   draft: `erasure ${props.caseId}`,
   initial: { passage: '', media: '', cause: 'requested' as (typeof CAUSES)[number] },

@@ -5,7 +5,7 @@ import { t } from './words'
 
 // Links to the cases with an erasure that awaits the user's decision.
 
-const { data: erasures } = useQuery(() => '/erasures', { isPrivate: true, canWait: true })
+const { data: erasures } = useQuery(() => '/erasures', { canWait: true })
 const caseNumbers = computed(() => new Map(erasures.value?.items.map(erasure => [erasure.case_id, erasure.number])))
 </script>
 

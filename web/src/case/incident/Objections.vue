@@ -7,7 +7,7 @@ import { t } from './words'
 
 /** What the households said whose own orders have given way to that of a resumed incident. */
 const props = defineProps<{ id: string }>()
-const { data } = useQuery(() => url('/incidents/{incident_id}', { incident_id: props.id }), { isPrivate: true })
+const { data } = useQuery(() => url('/incidents/{incident_id}', { incident_id: props.id }))
 const homes = computed(() => data.value?.follow_ups.filter(each => each.state === 'merged') ?? [])
 </script>
 

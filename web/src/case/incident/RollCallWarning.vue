@@ -7,8 +7,8 @@ import { t } from './words'
 /** Who still needs somebody when an incident is about to end, or with `endsRollCall` its roll call. */
 const props = defineProps<{ id: string; endsRollCall?: boolean }>()
 const path = { incident_id: props.id }
-const rollCall = useQuery(() => url('/incidents/{incident_id}/roll-call', path), { isPrivate: true })
-const page = useQuery(() => url('/incidents/{incident_id}', path), { isPrivate: true })
+const rollCall = useQuery(() => url('/incidents/{incident_id}/roll-call', path))
+const page = useQuery(() => url('/incidents/{incident_id}', path))
 
 const warning = computed(() => {
   const buildings = rollCall.data.value?.buildings ?? []

@@ -31,11 +31,7 @@ const Panel = defineAsyncComponent<Component>(() => import(`../${part}/Panel.vue
 const ConclusionForm = defineAsyncComponent(() => import('./ConclusionForm.vue'))
 const FollowUpForm = defineAsyncComponent(() => import('./FollowUpForm.vue'))
 
-const {
-  data: view,
-  error,
-  refresh,
-} = useQuery(() => url('/cases/{case_id}/proceeding', props.caseView), { isPrivate: true })
+const { data: view, error, refresh } = useQuery(() => url('/cases/{case_id}/proceeding', props.caseView))
 watch(() => props.caseView.version, refresh)
 
 const openForm = ref<'' | 'conclusion' | 'followUp'>('')

@@ -26,7 +26,7 @@ const form = useForm({ draft: `place ${props.of}`, initial: { place: '' }, files
 const { values, files } = form
 const submittedPlace = ref('')
 const timeline = useQuery(() => url('/cases/{case_id}/timeline', { case_id: props.of })).data
-const home = hasRole('resident') && !account.value?.guest ? useQuery(() => '/me/home', { isPrivate: true }).data : null
+const home = hasRole('resident') && !account.value?.guest ? useQuery(() => '/me/home').data : null
 const ownFlat = computed(() => home?.value?.items[1])
 const queuedAnswers = computed(() =>
   entries.value.filter(

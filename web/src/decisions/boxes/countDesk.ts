@@ -21,7 +21,7 @@ const progressOf = (desk: CountDesk | null): string =>
 
 /** Load the boxes of a vote and keep them current. `onProgress` is called when the vote itself may have changed. */
 export function useCountDesk(vote: () => VoteView, onProgress: () => void) {
-  const query = useQuery(() => url('/votes/{vote_id}/boxes/desk', { vote_id: vote().vote_id }), { isPrivate: true })
+  const query = useQuery(() => url('/votes/{vote_id}/boxes/desk', { vote_id: vote().vote_id }))
   const timer = setInterval(() => {
     if (!document.hidden && CHANGING_STATES.includes(vote().state)) void query.refresh()
   }, POLL_MS)

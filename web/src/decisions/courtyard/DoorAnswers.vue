@@ -17,9 +17,7 @@ import { t } from './words'
 const props = defineProps<{ consultation: ConsultationView }>()
 const emit = defineEmits<{ entered: [] }>()
 const { buildings } = readOwnPlaces()
-const answersQuery = useQuery(() => url('/consultations/{consultation_id}/answers', props.consultation), {
-  isPrivate: true,
-})
+const answersQuery = useQuery(() => url('/consultations/{consultation_id}/answers', props.consultation))
 const building = ref('')
 const home = shallowRef<Home | null>(null)
 const sending = useAction()

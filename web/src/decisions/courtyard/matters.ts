@@ -1,6 +1,6 @@
 import { computed } from 'vue'
 import { combinePaging } from '../../api/paging'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { ConsultationView, SmallHearingView } from '../../api/types'
 import { account } from '../../session/session'

@@ -17,7 +17,7 @@ import { t } from './words'
 
 const DispatchedCase = defineAsyncComponent(() => import('./DispatchedCase.vue'))
 const SETTINGS_KEY = 'settings'
-const { data: page, error } = useQuery(() => '/automatic-dispatch/cases', { isPrivate: true })
+const { data: page, error } = useQuery(() => '/automatic-dispatch/cases')
 const { chosen, choose } = useChoice()
 const items = computed(() => page.value?.items ?? [])
 function correctionLabel(item: { misdirected: boolean; recategorised: boolean }): string {

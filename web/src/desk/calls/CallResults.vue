@@ -14,7 +14,6 @@ const props = defineProps<{ search: string; emptyText: string }>()
 const MAX_RESULTS = 50
 const callsQuery = useCustomQuery(() => `calls ${props.search}`, {
   ask: () => api.post('/calls/search', { q: props.search, related: true }),
-  isPrivate: true,
 })
 </script>
 

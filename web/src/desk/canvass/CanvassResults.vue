@@ -28,7 +28,7 @@ const props = defineProps<{ canvassId: string }>()
 const emit = defineEmits<{ changed: []; repeat: [canvass: CanvassView] }>()
 
 const address = () => url('/canvasses/{canvass_id}', { canvass_id: props.canvassId })
-const query = useQuery(address, { isPrivate: true })
+const query = useQuery(address)
 const canvass = query.data
 const action = useAction()
 const findings = computed(() =>

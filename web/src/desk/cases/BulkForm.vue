@@ -36,7 +36,7 @@ const isHandOver = step === 'handOver'
 const form = useForm({ draft: isHandOver && 'bulk-hand-over', initial: { category: '', lead: '', to: '', note: '' } })
 const { values } = form
 const colleaguesUrl = url('/cases/{case_id}/colleagues', rows[0]!)
-const colleaguesQuery = isHandOver ? useQuery(() => colleaguesUrl, { isPrivate: true }) : undefined
+const colleaguesQuery = isHandOver ? useQuery(() => colleaguesUrl) : undefined
 /** In a merge, the case that the others are merged into. */
 const mainCase = computed(() => (step === 'merge' ? classifiedFirst(rows, undefined)[0] : undefined))
 const targets = computed(() => rows.filter(row => row !== mainCase.value))

@@ -89,7 +89,6 @@ export function readByPost<Request, Value>(
   const currentKey = (): string => JSON.stringify(request())
   const keyByAnswer = new WeakMap<object, string>()
   const query = useCustomQuery(currentKey, {
-    isPrivate: true,
     async ask(requestKey) {
       const answer = await ask(request())
       keyByAnswer.set(answer as object, requestKey)

@@ -16,7 +16,7 @@ import type { Ranges } from './periods'
 const props = defineProps<{ overview: Overview; ranges: Ranges; revision: string }>()
 const MAX_PROBLEMS = 2
 
-const incidents = useQuery(() => '/incidents', { isPrivate: true })
+const incidents = useQuery(() => '/incidents')
 const overdue = useOverdueSteps()
 const growth = ownCommunity()
   ? null
@@ -28,7 +28,6 @@ const problems =
   ownCommunity() && !hasRole('committee')
     ? null
     : useQuery(() => url('/recurring-problems', { view: 'largest' }), {
-        isPrivate: true,
         skipRefreshAll: true,
         canWait: true,
       })

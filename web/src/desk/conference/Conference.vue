@@ -20,7 +20,7 @@ const WAITING_KEY = 'waiting'
 const { chosen, choose } = useChoice()
 const agendaQuery = useQuery(() => '/conference/agenda')
 const agenda = agendaQuery.data
-const problemsQuery = useQuery(() => url('/recurring-problems', { view: 'referred', limit: 200 }), { isPrivate: true })
+const problemsQuery = useQuery(() => url('/recurring-problems', { view: 'referred', limit: 200 }))
 const problems = computed(() => problemsQuery.data.value?.items ?? [])
 const refresh = () => Promise.all([agendaQuery.refresh(), problemsQuery.refresh()])
 void readNames()

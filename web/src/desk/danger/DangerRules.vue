@@ -30,7 +30,7 @@ import { findIncompleteLine, parseRulesForm, toRulesForm, type RulesForm } from 
 const SECTIONS = ['lists', 'misspellings', 'context', 'settings'] as const
 
 const { chosen, choose } = useChoice()
-const rulesQuery = useQuery(() => '/danger-rules', { isPrivate: true })
+const rulesQuery = useQuery(() => '/danger-rules')
 /** The draft holds the edited rules, if they differ from the saved ones, and the version they are based on. */
 const form = useForm({ draft: 'danger-rules', initial: { typed: null as RulesForm | null, version: 0 } })
 const { values } = form

@@ -19,9 +19,9 @@ const MAX_LEVELS = 5
 const MAX_DELAY_MIN = 120
 const LEVEL_GAP_MIN = 15
 
-const dutyListQuery = useQuery(() => '/duty-list', { isPrivate: true })
+const dutyListQuery = useQuery(() => '/duty-list')
 const savedLevels = computed(() => dutyListQuery.data.value?.levels ?? [])
-const candidates = useQuery(() => '/duty-list/candidates', { isPrivate: true }).data
+const candidates = useQuery(() => '/duty-list/candidates').data
 const staffOptions = computed(() =>
   candidates.value?.items.map(({ account_id, name }) => ({ value: account_id, label: name })),
 )

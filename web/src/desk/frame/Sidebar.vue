@@ -31,7 +31,6 @@ const sections = computed(listSections)
 const todoCount = useTodoCount()
 const { data: messagePage } = useQuery(() => url('/messages', { everything: true, limit: 1 }), {
   canWait: true,
-  isPrivate: true,
 })
 watch(messagePage, page => {
   if (page) unreadCount.value = page.unread_threads ?? 0

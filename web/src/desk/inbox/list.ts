@@ -1,5 +1,6 @@
 import { computed, proxyRefs, ref, watch, type Ref } from 'vue'
-import { readPages, useCustomQuery } from '../../api/query'
+import { readPages } from '../../api/listQuery'
+import { useCustomQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Todo, TodoKind, TodoPage } from '../../api/types'
 import { MINUTE_MS, useNow } from '../../time/clock'
@@ -39,7 +40,6 @@ export function useList(chip: Ref<ChosenChip>, limit: Ref<number>, source?: RowS
     return url('/desks/todos', { kind, limit: limit.value })
   })
   const query = useCustomQuery(() => address.value, {
-    isPrivate: true,
     async ask(asked) {
       const answer = await readPages(asked)
       isLong.value = sumCounts(answer.counts).waiting > PAGE_SIZE

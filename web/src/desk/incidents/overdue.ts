@@ -19,7 +19,6 @@ const KINDS: TodoKind[] = [
 /** Read the user's overdue to-dos about incidents. The `subject_id` of each is its incident. */
 export function useOverdueSteps() {
   const query = useQuery(() => url('/desks/todos', { kind: KINDS.join(), limit: 100 }), {
-    isPrivate: true,
     canWait: true,
   })
   return { query, steps: computed(() => (query.data.value?.items ?? []).filter(each => each.late)) }

@@ -6,7 +6,7 @@ const POLL_MS = 5000
 
 /** Read a resource every few seconds, not on live changes: an incident brings one with every report. */
 export function usePolled<T extends Target<'get'>>(address: () => T): Query<Answer<T>> {
-  const query = useQuery(address, { isPrivate: true, skipRefreshAll: true })
+  const query = useQuery(address, { skipRefreshAll: true })
   let request: Promise<void> | null = null
   const timer = setInterval(() => {
     if (!document.hidden) request ??= query.refresh().finally(() => (request = null))

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { callerId } from '../../api/call'
-import { searchUrl, refreshAll, useQuery, useListQuery } from '../../api/query'
+import { searchUrl, useListQuery } from '../../api/listQuery'
+import { refreshAll, useQuery } from '../../api/query'
 import { filteredUrl, type Filter } from '../../api/routes'
 import { orderStateName } from '../../case/orderState'
 import { describeFirstDue } from '../../case/queue/due'

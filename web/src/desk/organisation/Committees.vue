@@ -22,7 +22,7 @@ import { t } from './words'
 // A community's elected committee, its handover and its supervisors. The district sees first what is unfinished.
 
 const isDistrict = hasRole('dispatcher') || hasRole('inspector')
-const termsQuery = useQuery(() => '/committee-terms', { isPrivate: true })
+const termsQuery = useQuery(() => '/committee-terms')
 const allTerms = computed(() => termsQuery.data.value?.items ?? [])
 const isUnfinished = ({ is_unattended, handover }: TermView) => is_unattended || (handover && openItemCount(handover))
 const unfinished = computed(() => (isDistrict ? allTerms.value.filter(isUnfinished) : []))

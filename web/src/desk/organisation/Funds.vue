@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { LedgerLine, TaskMoney } from '../../api/types'
 import { communities, nameOfCode } from '../../district/names'
@@ -34,7 +34,7 @@ const isBookkeeper = computed(() => hasRole('committee') && communityCode.value 
 const ledgerEndpoint = computed(() => (isBookkeeper.value || supervised || hasRole('inspector') ? 'books' : 'accounts'))
 const ledgerUrl = () =>
   url(`/communities/{code}/${ledgerEndpoint.value}`, { code: communityCode.value }, { year: year.value })
-const ledgerQuery = useListQuery(ledgerUrl, PAGE_SIZE, { isPrivate: true })
+const ledgerQuery = useListQuery(ledgerUrl, PAGE_SIZE)
 const ledger = ledgerQuery.data
 const { openStep, sendStep } = useStepDialog()
 

@@ -14,7 +14,7 @@ import { t } from './words'
 
 // For a Party secretary: branches, groups, and what members have offered. None of it is kept on the device.
 
-const partyQuery = useQuery(() => '/party', { isPrivate: true })
+const partyQuery = useQuery(() => '/party')
 const party = partyQuery.data
 const { openStep, sendStep, sending } = useStepDialog()
 const UNIT_KINDS = ['branches', 'groups'] as const

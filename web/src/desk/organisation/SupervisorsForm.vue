@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { FoundElector } from '../../api/types'
 import ElectorPicker from '../../decisions/electors/ElectorPicker.vue'

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { RegisterUpdateView } from '../../api/types'
 import { describeDetails, describeState, joinParts, listHouseholdRows, updateTitle } from '../../care/updates/updates'
@@ -15,7 +15,7 @@ import DecisionForm from '../updates/DecisionForm.vue'
 const { household } = defineProps<{ household: string }>()
 const emit = defineEmits<{ changed: [message: string] }>()
 
-const query = useListQuery(url('/register-updates', { household }), undefined, { isPrivate: true })
+const query = useListQuery(url('/register-updates', { household }))
 const updates = computed(() => query.data.value?.items ?? [])
 const openUpdateId = ref('')
 

@@ -54,7 +54,7 @@ const subject = { person_id: props.person.person_id }
 const isCarer = props.details.is_carer
 const historyQuery = isCarer ? useHistory(subject) : undefined
 const history = historyQuery?.data
-const reveals = useQuery(() => url('/people/{person_id}/reveals', subject), { isPrivate: true })
+const reveals = useQuery(() => url('/people/{person_id}/reveals', subject))
 const requests = useDataRequests()
 const ownRequests = computed(() => requests.value.filter(each => each.person_id === subject.person_id))
 

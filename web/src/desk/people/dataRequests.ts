@@ -4,6 +4,6 @@ import { canEditRegister } from './register'
 
 /** Load residents' open requests to correct or delete their data, for those who answer them. */
 export function useDataRequests() {
-  const query = canEditRegister() ? useQuery(() => '/data-requests', { isPrivate: true }) : undefined
+  const query = canEditRegister() ? useQuery(() => '/data-requests') : undefined
   return computed(() => query?.data.value?.items ?? [])
 }

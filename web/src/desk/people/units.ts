@@ -1,5 +1,6 @@
 import { computed } from 'vue'
-import { readPages, useCustomQuery } from '../../api/query'
+import { readPages } from '../../api/listQuery'
+import { useCustomQuery } from '../../api/query'
 import { url } from '../../api/routes'
 
 const MAX_UNITS = 1000
@@ -8,7 +9,6 @@ const MAX_UNITS = 1000
 export function useUnits(place: string) {
   const { data } = useCustomQuery(() => url('/units', { place, limit: MAX_UNITS }), {
     ask: address => readPages(address),
-    isPrivate: true,
   })
   return computed(() => data.value?.items.filter(each => each.place === place))
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import HolderLink from './HolderLink.vue'
@@ -8,7 +8,7 @@ import { t } from './words'
 
 /** Lists the changes of phone numbers in the district; with `nearVote`, those made close to a vote. */
 const { nearVote } = defineProps<{ nearVote: boolean }>()
-const changesQuery = useListQuery(() => url('/phones/changes', { near_vote: nearVote }), undefined, { isPrivate: true })
+const changesQuery = useListQuery(() => url('/phones/changes', { near_vote: nearVote }))
 </script>
 
 <template>

@@ -11,9 +11,7 @@ import { t } from './words'
 
 /** Lists the changes of a resident's phone number. The guidance centre confirms the latest one here. */
 const { person } = defineProps<{ person: PersonView }>()
-const changesQuery = useQuery(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }), {
-  isPrivate: true,
-})
+const changesQuery = useQuery(() => url('/phones/changes', { person_id: person.person_id, limit: 100 }))
 const changes = computed(() => changesQuery.data.value?.items ?? [])
 const canConfirm = computed(() => changes.value[0]?.is_pending && (hasRole('inspector') || hasRole('dispatcher')))
 watch(

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { Todo } from '../../api/types'
 import PageLayout from '../../ui/layout/PageLayout.vue'
@@ -15,7 +15,7 @@ import { t } from './words'
 defineProps<{ todo: Todo }>()
 const emit = defineEmits<{ done: [message: string] }>()
 
-const query = useListQuery(url('/phones/changes', { pending: true }), undefined, { isPrivate: true })
+const query = useListQuery(url('/phones/changes', { pending: true }))
 const changes = computed(() => query.data.value?.items ?? [])
 const chosen = ref<(typeof changes.value)[number]>()
 const notice = ref('')

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import Listing from '../../ui/Listing.vue'
 import HolderLink from './HolderLink.vue'
@@ -7,7 +7,7 @@ import { t } from './words'
 
 // Lists phone numbers that several households share.
 
-const sharedNumbersQuery = useListQuery(() => url('/phones/shared', {}), undefined, { isPrivate: true })
+const sharedNumbersQuery = useListQuery(() => url('/phones/shared', {}))
 </script>
 
 <template>

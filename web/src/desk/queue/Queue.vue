@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import type { ListQuery, Query } from '../../api/query'
+import type { ListQuery } from '../../api/listQuery'
+import type { Query } from '../../api/query'
 import { readNames } from '../../district/names'
 import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import ItemRow from '../../ui/ItemRow.vue'

@@ -20,7 +20,7 @@ import { t } from './words'
 // Finds a building by its name or grid, renames it, moves it to another grid, or removes it if it is empty.
 
 const MAX_SHOWN = 30
-const buildingsQuery = useQuery(() => url('/reference/places', { tier: 'building' }), { isPrivate: true })
+const buildingsQuery = useQuery(() => url('/reference/places', { tier: 'building' }))
 const loading = useAction()
 const load = () => loading.run(loadReference)
 void load()

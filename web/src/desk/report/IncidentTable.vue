@@ -13,8 +13,8 @@ import { t } from './words'
 
 /** The incidents of a period, and any other in which something is overdue or somebody has not been reached. */
 const props = defineProps<{ period: { since: string; until: string } }>()
-const incidents = useQuery(() => '/incidents', { isPrivate: true, canWait: true })
-const rollCalls = useQuery(() => '/incidents/roll-calls', { isPrivate: true, canWait: true })
+const incidents = useQuery(() => '/incidents', { canWait: true })
+const rollCalls = useQuery(() => '/incidents/roll-calls', { canWait: true })
 const { query: todos, steps } = useOverdueSteps()
 
 /** An empty column must not be taken to say that everybody is safe. */

@@ -44,9 +44,7 @@ const { text, answer, isCurrent, search, flush, expand } = useResults()
 const results = computed(() => answer.value?.results)
 const choosesCommunity = mustChooseCommunity()
 if (choosesCommunity) void readNames()
-const latestCalls = hasRole('hotline')
-  ? useQuery(() => url('/cases', { limit: LATEST_COUNT }), { isPrivate: true }).data
-  : undefined
+const latestCalls = hasRole('hotline') ? useQuery(() => url('/cases', { limit: LATEST_COUNT })).data : undefined
 
 const groups = computed(() => (results.value ? listGroups(results.value, answer.value!.text) : []))
 const total = computed(() => groups.value.reduce((sum, { rows }) => sum + rows.length, 0))

@@ -13,7 +13,7 @@ import { t } from './words'
 const props = defineProps<{ setup: Setup; next: Step | null; openSteps: number }>()
 const emit = defineEmits<{ open: [step: Step] }>()
 
-const anyCaseQuery = useQuery(() => url('/cases', { limit: 1 }), { isPrivate: true })
+const anyCaseQuery = useQuery(() => url('/cases', { limit: 1 }))
 const overview = computed(() => overviewTexts(props.setup, !!anyCaseQuery.data.value?.items.length, props.openSteps))
 </script>
 

@@ -34,7 +34,7 @@ const LINKS: Partial<Record<Step, { href: string; label: () => string }>> = {
 }
 
 const { chosen, choose } = useChoice()
-const setupQuery = useQuery(() => '/setup', { isPrivate: true })
+const setupQuery = useQuery(() => '/setup')
 const districtQuery = useQuery(() => '/district')
 const operationsQuery = readOperations()
 const isUnsaved = ref(false)

@@ -17,7 +17,7 @@ const emit = defineEmits<{ done: [] }>()
 
 const COLUMNS = ['name', 'sex', 'age', 'household', 'phone', 'id_number'] as const
 const options = COLUMNS.map(value => ({ value, label: sourceLabels()[value] }))
-const counts = useQuery(() => url('/tasks/{task_id}/counts', props.task), { isPrivate: true }).data
+const counts = useQuery(() => url('/tasks/{task_id}/counts', props.task)).data
 const form = useForm({
   draft: `task-release ${props.task.task_id}`,
   initial: { columns: ['name'] as (typeof COLUMNS)[number][], reason: '' },

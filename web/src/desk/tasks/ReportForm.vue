@@ -21,9 +21,7 @@ const emit = defineEmits<{ done: [] }>()
 
 const isClerk = hasRole('clerk')
 const hasCounts = isClerk && (!!props.task.canvass_id || props.task.request?.kind === 'list')
-const counts = hasCounts
-  ? useQuery(() => url('/tasks/{task_id}/counts', props.task), { isPrivate: true }).data
-  : undefined
+const counts = hasCounts ? useQuery(() => url('/tasks/{task_id}/counts', props.task)).data : undefined
 const form = useForm({
   draft: `/tasks/${props.task.task_id}/completion ${t.reportDone}`,
   initial: { text: '', with_counts: hasCounts },

@@ -22,9 +22,9 @@ const hasOwnTasks = ['department', 'committee', 'clerk'].some(hasRole)
 // One account can both give tasks and rule on them.
 const sections = [
   ...(hasRole('dispatcher') || hasRole('inspector')
-    ? [{ forDistrict: true, query: useQuery(() => '/tasks/disputed', { isPrivate: true }) }]
+    ? [{ forDistrict: true, query: useQuery(() => '/tasks/disputed') }]
     : []),
-  ...(hasOwnTasks ? [{ forDistrict: false, query: useQuery(() => '/tasks/own', { isPrivate: true }) }] : []),
+  ...(hasOwnTasks ? [{ forDistrict: false, query: useQuery(() => '/tasks/own') }] : []),
 ]
 const entryList = useQuery(() => '/tasks/entry-list').data
 const ownItems = computed(

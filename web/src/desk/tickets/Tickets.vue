@@ -29,7 +29,7 @@ import { t as deskWords } from './words'
 
 // Tickets from the city's 12345 platform: import them, export results, and list those still open.
 
-const openTicketsQuery = useQuery(() => '/city-tickets', { isPrivate: true })
+const openTicketsQuery = useQuery(() => '/city-tickets')
 const awaitingReply = computed(() => openTicketsQuery.data.value?.awaiting_reply ?? [])
 /** Each ticket stands once, in the first group that has it. */
 const groups = computed(() => {

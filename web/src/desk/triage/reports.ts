@@ -1,6 +1,7 @@
 import { computed, onScopeDispose, watch, type Ref } from 'vue'
 import { api } from '../../api/client'
-import { readPages, useCustomQuery, REST_OF_LIST_DELAY_MS } from '../../api/query'
+import { readPages, REST_OF_LIST_DELAY_MS } from '../../api/listQuery'
+import { useCustomQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { Todo, TriageItem, TriagePage } from '../../api/types'
 import { decidedVersions, isDismissal, refusals, pendingDecisions } from '../../case/centre/triageDecisions'
@@ -33,8 +34,6 @@ export function useReports(filters: Ref<TableFilters>) {
   // A report whose decision failed, or which the address names, may lie beyond the short page.
   let limit = refusals.size || readPlace().id ? PAGE_SIZE : FIRST_PAGE_SIZE
   const query = useCustomQuery(() => searchKey.value ?? url('/desks/triage', { order: 'due' }), {
-    // Search words may name somebody, so filtered results are not stored.
-    isPrivate: () => !!searchKey.value,
     async ask(key) {
       if (!searchKey.value) return readPages(url('/desks/triage', { order: 'due', limit }))
       const result = await api.post('/desks/triage/search', {

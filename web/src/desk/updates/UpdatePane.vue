@@ -13,7 +13,7 @@ import UpdateReview from './UpdateReview.vue'
 const { todo } = defineProps<{ todo: Todo }>()
 const emit = defineEmits<{ done: [message: string, link?: Notice['link']] }>()
 
-const query = useQuery(() => url('/register-updates', { update_id: todo.subject_id }), { isPrivate: true })
+const query = useQuery(() => url('/register-updates', { update_id: todo.subject_id }))
 const update = computed(() => query.data.value?.items[0])
 
 /** A settled update leaves the list, so the notice leads to the page on which it can be undone. */

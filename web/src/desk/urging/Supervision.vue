@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref } from 'vue'
 import { useAction } from '../../api/action'
-import { useQuery, useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
+import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { describeDue } from '../../case/queue/due'

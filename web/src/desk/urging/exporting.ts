@@ -1,5 +1,5 @@
 import { api, save } from '../../api/client'
-import { readPages } from '../../api/query'
+import { readPages } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { CentreSupervision, OrderPage } from '../../api/types'
 import { dutyUnitCode } from '../../case/steering/dutyUnit'

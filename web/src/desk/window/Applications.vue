@@ -35,7 +35,7 @@ const EarlierDecisions = defineAsyncComponent(() => import('../../case/applicati
 
 void readNames()
 const catalogue = useQuery(() => '/catalogue')
-const openQuery = useQuery(() => '/applications', { isPrivate: true })
+const openQuery = useQuery(() => '/applications')
 const round = useQuery(() => '/round').data
 const form = useForm({
   draft: 'application',

@@ -19,7 +19,6 @@ import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
 import type { JoiningDraft } from '../../incident/incidents'
 import { filesInProgress } from '../../media/progress'
-import { redactHomes } from '../../place/offlineLedger'
 import { resolveGrid, gridOf, emptyPlace, findPlace, resolvePoint } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { consumePrefill, navigateWithPrefill } from '../../place/prefill'
@@ -65,7 +64,7 @@ const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
 const isClerk = hasRole('clerk')
 const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter(), files: ['evidence'] })
 const { values, files } = form
-const homes = isClerk ? useQuery(() => '/round/homes', { skipRefreshAll: true, stored: redactHomes }).data : null
+const homes = isClerk ? useQuery(() => '/round/homes', { skipRefreshAll: true }).data : null
 const codeDeliveryQuery = useQuery(() => '/sessions/code-delivery', { canWait: true })
 const phoneOwner = ref<PhoneOwner>(null)
 const questionResults = ref<InstanceType<typeof QuestionResults>>()

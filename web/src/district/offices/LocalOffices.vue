@@ -9,7 +9,11 @@ import { t } from './words'
 
 /** The grid worker and the service centre of a place. In a community, the worker of `ownGrid` comes first. */
 const props = defineProps<{ place: string; ownGrid?: string | null | undefined }>()
-const { data: offices, error, refresh } = useQuery(() => url('/offices/{code}', { code: props.place }))
+const {
+  data: offices,
+  error,
+  refresh,
+} = useQuery(() => url('/offices/{code}', { code: props.place }), { stored: true })
 const grid = computed(() => offices.value?.grids.find(({ code }, _, all) => all.length === 1 || code === props.ownGrid))
 const workersOf = ({ workers }: PublicOffice): string => workers.join(' · ') || t.noWorker
 </script>

@@ -9,7 +9,7 @@ import { t } from './words'
 defineProps<{ place: string; ownGrid?: string | null | undefined; plain?: boolean }>()
 /** The same in every city, for a district that has entered no number of its own. */
 const HOTLINE = '12345'
-const district = useQuery(() => '/district', { skipRefreshAll: true }).data
+const district = useQuery(() => '/district', { skipRefreshAll: true, stored: true }).data
 </script>
 
 <template>

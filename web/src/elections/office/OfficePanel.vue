@@ -14,9 +14,7 @@ import { t } from './words'
 const props = defineProps<{ electionId: string; community?: string | undefined; isInOffice?: boolean }>()
 
 const RETRY_MS = 1500
-const termQuery = useQuery(() => url('/elections/{election_id}/term', { election_id: props.electionId }), {
-  isPrivate: true,
-})
+const termQuery = useQuery(() => url('/elections/{election_id}/term', { election_id: props.electionId }))
 const term = termQuery.data
 /** The posts appear a moment after the election's last step. */
 const isPreparing = computed(() => {

@@ -7,7 +7,7 @@ import { t } from './words'
 
 // Leads the members of a new committee to their handover, until it is complete.
 
-const { data } = useQuery(() => '/committee-terms', { isPrivate: true, canWait: true, skipRefreshAll: true })
+const { data } = useQuery(() => '/committee-terms', { canWait: true, skipRefreshAll: true })
 const waiting = computed(
   () => data.value?.items.filter(({ handover }) => handover?.may_record && openItemCount(handover)) ?? [],
 )

@@ -13,7 +13,7 @@ type Catalogue = Answer<'/catalogue'>
 /** The services that a resident can apply for, or the form for the chosen `service`. */
 const props = defineProps<{ catalogue: Query<Catalogue>; service?: Catalogue['items'][number] | undefined }>()
 
-const home = useQuery(() => url('/me/home', { members: true }), { isPrivate: true })
+const home = useQuery(() => url('/me/home', { members: true }))
 const services = computed(() => props.catalogue.data.value?.items.filter(each => each.offered) ?? [])
 const members = computed(() => home.data.value?.members ?? [])
 </script>

@@ -8,7 +8,7 @@ import { findSame } from '../../case/application/status'
 /** Tells a resident that she, or the applicant, has already applied for this service, if she may know. */
 const props = defineProps<{ applicant: string; service: string }>()
 
-const { data } = useQuery(() => url('/applications', { applicant: props.applicant, mine: true }), { isPrivate: true })
+const { data } = useQuery(() => url('/applications', { applicant: props.applicant, mine: true }))
 const same = computed(() => findSame(data.value?.items ?? [], props.service))
 </script>
 

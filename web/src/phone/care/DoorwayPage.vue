@@ -18,7 +18,7 @@ import Frame from '../Frame.vue'
 // The public page that a doorway's QR code opens.
 
 const code = id.value
-const cardQuery = useQuery(() => url('/cards/{code}', { code }))
+const cardQuery = useQuery(() => url('/cards/{code}', { code }), { stored: true })
 const card = cardQuery.data
 // An unregistered visitor most likely lives at the first doorway they scan.
 watch(card, () => {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { Users } from '@lucide/vue'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import { t } from '../../decisions/assembly/words'
 import { account, hasRole } from '../../session/session'

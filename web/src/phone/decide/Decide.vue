@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Building, Lightbulb, Mic, Vote } from '@lucide/vue'
 import { computed, watch } from 'vue'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { VoteSummary } from '../../api/types'
 import { t as courtyardWords } from '../../decisions/courtyard/words'

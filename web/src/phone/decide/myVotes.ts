@@ -1,6 +1,6 @@
 import { computed, shallowRef, watch, type ComputedRef } from 'vue'
 import { api } from '../../api/client'
-import { useListQuery, type ListQuery } from '../../api/query'
+import { useListQuery, type ListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { VotePage, VoteSummary, VoteView } from '../../api/types'
 import { t } from '../../decisions/vote/words'

@@ -8,7 +8,6 @@ import { words } from '../../words/words'
 const MAX_COUNT = 99
 const messagesQuery = useQuery(() => url('/messages', { everything: true, limit: 1 }), {
   canWait: true,
-  isPrivate: true,
 })
 watch(messagesQuery.data, page => (unreadCount.value = page?.unread_threads ?? unreadCount.value))
 </script>

@@ -35,11 +35,12 @@ const areaCode = computed(() => {
 })
 
 // These two also store the numbers to ring, for when there is no network.
-useQuery(() => '/district', { canWait: true, skipRefreshAll: true })
+useQuery(() => '/district', { canWait: true, skipRefreshAll: true, stored: true })
 const offices = useCustomQuery(() => url('/offices/{code}', { code: areaCode.value }), {
   ask: async address => (areaCode.value ? api.get(address) : null),
+  stored: true,
 }).data
-const homes = takesPart.value ? useQuery(() => '/me/home', { isPrivate: true, skipRefreshAll: true }).data : null
+const homes = takesPart.value ? useQuery(() => '/me/home', { skipRefreshAll: true }).data : null
 const ownGrid = computed(() => places.value.find(({ code }) => code === homes?.value?.items[0]?.code)?.parent)
 
 const isChoosing = ref(false)

@@ -104,7 +104,6 @@ async function save() {
       title: t.title,
       body,
       times: { occurred_at: Date.now() },
-      isPrivate: true,
     })
     navigate('/records')
   }

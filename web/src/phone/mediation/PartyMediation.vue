@@ -11,7 +11,7 @@ import { t } from './words'
 
 // A mediation as its other party reads it: the days of the meetings, and the agreement.
 
-const query = useQuery(() => url('/cases/{case_id}/proceeding', { case_id: id.value }), { isPrivate: true })
+const query = useQuery(() => url('/cases/{case_id}/proceeding', { case_id: id.value }))
 const view = query.data
 const record = computed(() => view.value?.proceeding)
 </script>

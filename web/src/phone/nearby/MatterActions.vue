@@ -17,8 +17,7 @@ const props = defineProps<{ matter: PublicMatter }>()
 const emit = defineEmits<{ signIn: [] }>()
 const pathParams = { case_id: props.matter.case_id }
 
-const followingQuery =
-  account.value && useQuery(() => url('/nearby/{case_id}/following', pathParams), { isPrivate: true })
+const followingQuery = account.value && useQuery(() => url('/nearby/{case_id}/following', pathParams))
 const following = computed(() => followingQuery?.data.value)
 const isLoaded = computed(() => !followingQuery || !!following.value)
 const isOpen = computed(() => !props.matter.closed_at)

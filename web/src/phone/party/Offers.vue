@@ -18,7 +18,7 @@ import { t } from './words'
 
 // Party members' offers of service (在职党员社区报到). The phone may be shared, so there is no cache or draft.
 
-const offersQuery = useQuery(() => '/party/offers', { isPrivate: true })
+const offersQuery = useQuery(() => '/party/offers')
 const offers = offersQuery.data
 const form = useForm({
   draft: false,

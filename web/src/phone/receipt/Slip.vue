@@ -18,7 +18,7 @@ const steps = computed(() => {
   if (isAnonymous.value) return anonymousPath(!!entry!.isDanger)
   return view ? pathAhead(view, nameOfCode(view.lead)) : []
 })
-const text = computed(() => (entry ? entry.body.text : view?.text))
+const text = computed(() => entry?.body.text ?? view?.text)
 const picture = computed(() => entry?.attachments.find(({ preview }) => preview)?.preview)
 const facts = computed(() => {
   const at = view?.reported_at ?? entry?.keptAt

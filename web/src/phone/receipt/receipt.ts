@@ -18,7 +18,6 @@ export function useReceipt(id: string) {
   const caseId = computed(() => (isCaseId.value ? id : (!entry.value?.body.anonymous && entry.value?.caseId) || ''))
   const query = useCustomQuery(() => caseId.value, {
     ask: async case_id => (case_id ? api.get(url('/cases/{case_id}', { case_id })) : null),
-    isPrivate: true,
   })
   watch(query.data, (view, _, onCleanup) => {
     if (view?.state !== 'classified' || view.due_at) return

@@ -30,7 +30,7 @@ const handInForm = useForm({ draft: `errand ${id}`, initial: { office: '' } })
 const finishForm = useForm({ draft: false, initial: { signed: false } })
 const isCorrecting = ref(false)
 
-const errandQuery = useQuery(() => url('/round/errands/{commitment_id}', { commitment_id: id }), { isPrivate: true })
+const errandQuery = useQuery(() => url('/round/errands/{commitment_id}', { commitment_id: id }))
 const roundQuery = useQuery(() => '/round')
 const errand = computed((): PartialErrand | undefined => {
   const listed = roundQuery.data.value?.items.find(item => item.commitment_id === id)

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { Briefcase } from '@lucide/vue'
 import { ref } from 'vue'
-import { useListQuery } from '../../api/query'
+import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import HouseholdPicker from '../../care/round/HouseholdPicker.vue'
 import { todayPath } from '../../care/round/link'
@@ -17,9 +17,7 @@ import { describeErrandState } from './errand'
 // The last year's errands, including finished ones. They are not cached.
 
 const household = ref<string | null>(null)
-const errandsQuery = useListQuery(() => url('/round/errands', { household: household.value }), undefined, {
-  isPrivate: true,
-})
+const errandsQuery = useListQuery(() => url('/round/errands', { household: household.value }))
 </script>
 
 <template>

@@ -127,7 +127,6 @@ function buildEntry(): Omit<Submission<'/diary'>, 'path' | 'next'> {
       ...(isKept && { keeps: promiseId }),
     },
     times: { done_at: Date.now() },
-    isPrivate: confidential,
   }
 }
 

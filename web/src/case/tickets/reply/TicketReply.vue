@@ -23,7 +23,7 @@ const props = defineProps<{ view: CaseView }>()
 const { case_id } = props.view
 const pane = inject(REPLY_PANE, undefined)
 const reportStep = useStepTaken()
-const query = useQuery(() => url('/city-tickets/replies', { case_id }), { isPrivate: true })
+const query = useQuery(() => url('/city-tickets/replies', { case_id }))
 const draft = computed(() => query.data.value?.items[0])
 /** `begunOn` is the `version` on which the user began to edit, and empty if they have not. */
 const form = useForm({ draft: `ticket-reply ${case_id}`, initial: { text: '', begunOn: '' } })

@@ -28,7 +28,7 @@ const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ changed: [id: string] }>()
 const PAGE_SIZE = 50
 const pathParams = { problem_id: props.id }
-const problemQuery = useQuery(() => url('/recurring-problems/{problem_id}', pathParams), { isPrivate: true })
+const problemQuery = useQuery(() => url('/recurring-problems/{problem_id}', pathParams))
 const problem = problemQuery.data
 const sending = useAction()
 const openForm = ref<'' | 'split' | 'topic'>('')

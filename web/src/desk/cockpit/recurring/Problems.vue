@@ -24,7 +24,6 @@ const offset = ref(0)
 const problemsQuery = useQuery(
   () => url('/recurring-problems', { view: view.value, limit: PAGE_SIZE, offset: offset.value }),
   {
-    isPrivate: true,
     skipRefreshAll: true,
   },
 )

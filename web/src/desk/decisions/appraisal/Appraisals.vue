@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { api } from '../../../api/client'
-import { useCustomQuery, useListQuery } from '../../../api/query'
+import { useListQuery } from '../../../api/listQuery'
+import { useCustomQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import SelectField from '../../../forms/SelectField.vue'
 import { formatFullDate } from '../../../time/format'

@@ -42,7 +42,7 @@ const LATE_ENTRY_MS = 2 * HOUR_MS
 const pathParams = { assembly_id: props.assemblyId }
 const assemblyQuery = useQuery(() => url('/assemblies/{assembly_id}', pathParams))
 const assembly = assemblyQuery.data
-const recordQuery = useQuery(() => url('/assemblies/{assembly_id}/record', pathParams), { isPrivate: true })
+const recordQuery = useQuery(() => url('/assemblies/{assembly_id}/record', pathParams))
 const record = recordQuery.data
 const names = useNames(() => [
   ...(record.value?.members.map(each => each.person_id) ?? []),

@@ -25,7 +25,7 @@ export const EMPTY_MANUAL_COUNTS: ManualCounts = {
   confirmed: false,
 }
 
-export const readRegister = (): Query<RepresentativeRegister> => useQuery(() => '/representatives', { isPrivate: true })
+export const readRegister = (): Query<RepresentativeRegister> => useQuery(() => '/representatives')
 
 /** Count all members (`m`) and the representatives among them (`reps`). Null for an empty register. */
 export const countMembers = (members: AssemblyMember[]): Counts | null =>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
-import { useListQuery } from '../../../api/query'
+import { useListQuery } from '../../../api/listQuery'
 import { url } from '../../../api/routes'
 import { t as assemblyWords } from '../../../decisions/assembly/words'
 import { useChoice } from '../../../router/choice'

@@ -38,9 +38,7 @@ async function describePerson({ name, household, born_in }: PersonView): Promise
 
 /** Load a hearing's participants. Residents' names stay masked until check-in starts or a list is printed. */
 export function useParticipants(id: string, state: () => HearingView['state'] | undefined): ParticipantsQuery {
-  const registrationsQuery = useQuery(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }), {
-    isPrivate: true,
-  })
+  const registrationsQuery = useQuery(() => url('/hearings/{hearing_id}/registrations', { hearing_id: id }))
   const maskedNames = reactive(new Map<string, string>())
   const fullNames = reactive(new Map<string, string>())
   function hasNamesake({ person_id: personId }: RegistrationView): boolean {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { useListQuery } from '../../../api/query'
+import { useListQuery } from '../../../api/listQuery'
 import { url } from '../../../api/routes'
 import { useChoice } from '../../../router/choice'
 import { account } from '../../../session/session'

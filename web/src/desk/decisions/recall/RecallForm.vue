@@ -39,7 +39,6 @@ async function loadMembers({ election_id, posts }: TermView) {
 }
 
 const committeeQuery = useCustomQuery(() => `recall ${community}`, {
-  isPrivate: true,
   async ask() {
     const terms = (await api.get('/committee-terms')).items.filter(
       each => each.community === community && !each.is_coming,

@@ -10,7 +10,6 @@ const Proposal = defineAsyncComponent(() => import('./Proposal.vue'))
 const REFRESH_MS = 10_000
 
 const { data, refresh } = useQuery(() => '/incidents/proposals', {
-  isPrivate: true,
   canWait: true,
   skipRefreshAll: true,
 })

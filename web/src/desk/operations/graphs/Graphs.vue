@@ -26,7 +26,7 @@ const query = useQuery(
       period: period.value,
       ...(until.value && { until: new Date(until.value * 1000).toISOString() }),
     }),
-  { isPrivate: true, skipRefreshAll: true },
+  { skipRefreshAll: true },
 )
 const answer = query.data
 const times = computed(() => answer.value?.times ?? [])

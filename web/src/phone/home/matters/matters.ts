@@ -1,6 +1,7 @@
 import { computed, type ComputedRef } from 'vue'
 import { api } from '../../../api/client'
-import { useCustomQuery, useListQuery, useQuery, type Query } from '../../../api/query'
+import { useListQuery } from '../../../api/listQuery'
+import { useCustomQuery, useQuery, type Query } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { CasePage, HearingSummary, Watches } from '../../../api/types'
 import { useOwnTitles } from '../../../case/own/title'
@@ -42,12 +43,12 @@ async function fetchUnsignedHearings(): Promise<HearingSummary[]> {
 export function useMatters(): Matters {
   const titleOf = useOwnTitles()
   const { data: cases, error } = useListQuery(url('/cases', { mine: true }), MAX_CASES)
-  const offices = isLimited.value ? null : useQuery(() => '/me/offices', { isPrivate: true, canWait: true }).data
+  const offices = isLimited.value ? null : useQuery(() => '/me/offices', { canWait: true }).data
   const votes = takesPart.value ? useMyVotes() : null
-  const watches = takesPart.value ? useQuery(() => '/watches') : null
+  const watches = takesPart.value ? useQuery(() => '/watches', { stored: true }) : null
   const elections = takesPart.value ? useQuery(() => '/me/elections', { canWait: true }).data : null
   const hearings = takesPart.value
-    ? useCustomQuery(() => 'unsigned hearings', { ask: fetchUnsignedHearings, isPrivate: true, canWait: true }).data
+    ? useCustomQuery(() => 'unsigned hearings', { ask: fetchUnsignedHearings, canWait: true }).data
     : null
 
   const rows = computed(() => {

@@ -1,11 +1,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { CategoryView } from '../../../api/types'
+import { loadCopy } from '../../../api/copies'
+import type { CasePage, CategoryView } from '../../../api/types'
 import { preloadComponent } from '../../../lib/preload'
 import { entries } from '../../../outbox/outbox'
 import Sheet from '../../../ui/Sheet.vue'
 import { clearCategory, likelyCategories } from '../../../words/likely'
 import { nameOf, words } from '../../../words/words'
+import { DAY_LISTS } from '../../round/day/addresses'
 import { t } from './words'
 
 /** A report's optional category. */
@@ -13,6 +15,11 @@ const props = defineProps<{ options: CategoryView[]; text: string }>()
 const selectedCode = defineModel<string | null>({ required: true })
 const CategoryFinder = preloadComponent(() => import('../../../pickers/CategoryFinder.vue'))
 const isChoosing = ref(false)
+
+const recentCodes = ref<unknown[]>([])
+void loadCopy<CasePage>(DAY_LISTS.reports).then(
+  copy => (recentCodes.value = copy?.answer.items.map(({ category }) => category) ?? []),
+)
 
 const findOption = (code: unknown) => props.options.find(option => option.code === code)
 
@@ -22,6 +29,7 @@ const preferredCodes = computed(() =>
     clearCategory(props.text, props.options),
     ...likelyCategories(props.text, props.options),
     ...entries.value.map(({ body }) => body.category),
+    ...recentCodes.value,
   ].flatMap(code => findOption(code)?.code ?? []),
 )
 

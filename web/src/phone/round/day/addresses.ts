@@ -1,4 +1,7 @@
 import { url } from '../../../api/routes'
+import type { CasePage, Round, RunningCanvasses } from '../../../api/types'
+import { redactCanvasses } from '../../canvass/offlineCopy'
+import { redactPrivateMatters, redactRound } from '../../offlineCopy'
 
 /** The lists that make up a grid worker's day. The page and the prefetch share them, so that the copies match. */
 export const DAY_LISTS = {
@@ -12,5 +15,9 @@ export const DAY_LISTS = {
   volunteers: '/volunteers',
 } as const
 
-/** Another address under which a phone without a network may hold its checks. */
-export const RELEASED_CHECKS = url('/desks/checks', { order: 'due', limit: 20 })
+/** Return the part of a list that a phone keeps. */
+export function redactDayList(name: keyof typeof DAY_LISTS, answer: unknown): unknown {
+  if (name === 'watches' || name === 'volunteers') return answer
+  if (name === 'canvasses') return redactCanvasses(answer as RunningCanvasses)
+  return name === 'round' ? redactRound(answer as Round) : redactPrivateMatters(answer as CasePage)
+}

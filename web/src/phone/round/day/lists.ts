@@ -7,9 +7,7 @@ import type { CasePage, Round, RunningCanvasses, Volunteering, Watches } from '.
 import { entries } from '../../../outbox/outbox'
 import { account, hasRole } from '../../../session/session'
 import type { Entry } from '../../../storage/store'
-import { redactCanvasses } from '../../canvass/offlineCopy'
-import { DAY_LISTS, RELEASED_CHECKS } from './addresses'
-import { redactReports } from './offlineCopy'
+import { DAY_LISTS, redactDayList } from './addresses'
 
 export interface Lists {
   dangers: CasePage
@@ -71,20 +69,13 @@ export function listChangesSince(name: ListName): Entry[] {
 /** Take up the copies on this phone. This asks nothing of the server, which logs each reading of a household. */
 export async function loadStoredLists(): Promise<void> {
   const owner = callerId()
-  const load = async (name: ListName) =>
-    (await loadCopy(DAY_LISTS[name])) ?? (name === 'checks' ? loadCopy(RELEASED_CHECKS) : undefined)
-  const copies = await Promise.all(ownLists().map(async name => [name, await load(name)] as const))
+  const copies = await Promise.all(ownLists().map(async name => [name, await loadCopy(DAY_LISTS[name])] as const))
   if (owner === callerId()) for (const [name, copy] of copies) keepIfNewer(name, copy)
-}
-
-function redact(name: ListName, answer: unknown): unknown {
-  if (name === 'canvasses') return redactCanvasses(answer as RunningCanvasses)
-  return name === 'reports' ? redactReports(answer as CasePage) : answer
 }
 
 function useList(name: ListName): Query<unknown> {
   const query = useCustomQuery<string, unknown>(() => DAY_LISTS[name], {
-    stored: answer => redact(name, answer),
+    stored: answer => redactDayList(name, answer),
   })
   watch([query.data, query.error], ([answer, error]) => {
     if (answer) keepIfNewer(name, { answer, at: query.at.value })
