@@ -22,6 +22,18 @@ from services.intake.case.store.saving import is_followed, save
 
 log = structlog.get_logger()
 _BATCH_SIZE = 100
+_ARCHIVABLE = (
+    "WHERE closed_at <= %(before)s AND archived_at IS NULL "
+    "ORDER BY closed_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
+)
+_WITH_OPEN_WAIT = (
+    "WHERE case_id IN (SELECT case_id FROM case_wait WHERE also_for IS NULL) ORDER BY case_id FOR UPDATE"
+)
+_MERGED_INTO_CANCELLED = """
+WHERE master_id IS NOT NULL
+AND (SELECT master.state FROM cases AS master WHERE master.case_id = cases.master_id) = 'cancelled'
+LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+"""
 
 
 def archive_all_due(database: Database) -> None:
@@ -33,9 +45,8 @@ def archive_all_due(database: Database) -> None:
 def archive_batch(database: Database) -> int:
     """Archive one batch of cases that have been closed for fifteen days; return how many."""
     with database.writing(Context.for_system()) as uow:
-        cases = uow.store(CaseStore).lock_archivable(
-            closed_before=uow.now - REOPENING_PERIOD, limit=_BATCH_SIZE
-        )
+        params = {"before": uow.now - REOPENING_PERIOD, "limit": _BATCH_SIZE}
+        cases = uow.store(CaseStore).lock_where(_ARCHIVABLE, params)
         uow.store(StoredTimelines).prefetch(case.case_id for case in cases)
         return sum(_try_archive(case, uow) for case in cases)
 
@@ -60,7 +71,7 @@ def complete_waits(database: Database) -> None:
     """Work out the time limits that a migration has left open, since it has neither calendar nor rules."""
     with database.writing(Context.for_system()) as uow:
         waits, calendar = uow.store(WaitStore), uow.store(WorkingYears).calendar
-        cases = uow.store(CaseStore).lock_with_open_wait()
+        cases = uow.store(CaseStore).lock_where(_WITH_OPEN_WAIT, {})
         waits.prefetch(case.case_id for case in cases)
         for case in cases:
             if (wait := waits.get(case.case_id)) and wait.calendar_version:
@@ -72,7 +83,7 @@ def complete_waits(database: Database) -> None:
 def release_merged(database: Database) -> None:
     """Return a batch of the reports whose main case is cancelled to the dispatcher."""
     with database.writing(Context.for_system()) as uow:
-        for case in uow.store(CaseStore).lock_merged_into_cancelled(limit=_BATCH_SIZE):
+        for case in uow.store(CaseStore).lock_where(_MERGED_INTO_CANCELLED, {"limit": _BATCH_SIZE}):
             number, ended = leave_master(case, uow)
             save(restoring.release(case, master_number=number, ended=ended, now=uow.now), uow)
 

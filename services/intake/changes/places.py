@@ -20,6 +20,11 @@ from services.intake.reference.repository import PlaceStore, find_grid, load_gri
 from services.intake.reference.values import Grid
 
 _BATCH_SIZE = 100
+_OPEN_AT = """
+WHERE closed_at IS NULL AND aside_at IS NULL AND community = ANY(%(communities)s)
+AND (community, grid) IN (SELECT * FROM unnest(%(communities)s::text[], %(grids)s::text[]))
+LIMIT %(limit)s FOR UPDATE SKIP LOCKED
+"""
 _LEFT_BEHIND = """
 WHERE closed_at IS NULL AND aside_at IS NULL AND EXISTS (
     SELECT FROM places AS house
@@ -89,7 +94,8 @@ def move_all(database: Database) -> None:
             places = uow.store(PlaceStore)
             places.prefetch(code for each in changes for code in (each.grid, each.successor))
             goes_to = map_destinations(changes, places.get, to_local_day(uow.now))
-            found = uow.store(CaseStore).lock_open_at(list(goes_to), limit=_BATCH_SIZE)
+            params = {"communities": [each for each, _ in goes_to], "grids": [each for _, each in goes_to]}
+            found = uow.store(CaseStore).lock_where(_OPEN_AT, {**params, "limit": _BATCH_SIZE})
             for case in found:
                 save(move(case, goes_to[case.place.community, case.place.grid], now=uow.now), uow)
         moved = len(found)

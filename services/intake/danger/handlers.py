@@ -1,7 +1,6 @@
 """Handlers for dangers to life: the answers of dispatchers and reporters, and the list of open dangers."""
 
 from contextlib import suppress
-from operator import attrgetter
 from uuid import UUID
 
 from msgspec import UNSET
@@ -27,7 +26,7 @@ from services.intake.case.model.categorising import is_category_of
 from services.intake.case.model.expressions import DANGER_RANK, IS_UNANSWERED_DANGER
 from services.intake.case.model.states import UNRESOLVED
 from services.intake.case.steps import alarms, window_code
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE, CaseStore
 from services.intake.case.store.saving import load_for_command, save
 from services.intake.danger import steps as danger_steps
 from services.intake.danger.rescue_plan import plan_rescue
@@ -148,10 +147,9 @@ def _build_danger_view(
     )
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(ConfirmDanger, confirm, loads=_OF_CASE),
-    command(DismissDanger, dismiss, loads=_OF_CASE),
-    command(StateDanger, state_danger, loads=_OF_CASE),
+    command(ConfirmDanger, confirm, loads=(OF_CASE,)),
+    command(DismissDanger, dismiss, loads=(OF_CASE,)),
+    command(StateDanger, state_danger, loads=(OF_CASE,)),
 )
 QUERIES = (answer(ListDangers, list_dangers),)

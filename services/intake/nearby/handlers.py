@@ -14,7 +14,7 @@ from contracts.vocabulary import Role
 from services.intake.case.model.errors import NeverPublic
 from services.intake.case.steps import publicity, urging
 from services.intake.case.steps.merging import MergeOutcome, SupportedCase
-from services.intake.case.store.repository import CaseStore, SupporterStore, WaitStore
+from services.intake.case.store.repository import OF_CASE, SupporterStore, WaitStore
 from services.intake.case.store.saving import load_for_command, save
 from services.intake.reference.meanings import index_meanings
 from services.intake.reference.public_categories import (
@@ -80,12 +80,11 @@ def _save(outcome: MergeOutcome, uow: UnitOfWork) -> CaseReceipt:
     return save(outcome.decided, uow)
 
 
-_OF_CASE = (CaseStore, attrgetter("case_id"))
-_FOLLOWED = (_OF_CASE, (SupporterStore, attrgetter("case_id")))
+_FOLLOWED = (OF_CASE, (SupporterStore, attrgetter("case_id")))
 COMMANDS = (
     command(commands.FollowCase, follow, loads=_FOLLOWED),
     command(commands.UnfollowCase, unfollow, loads=_FOLLOWED),
     command(commands.UrgeCase, urge, loads=_FOLLOWED),
-    command(commands.ReleasePicture, release_picture, loads=(_OF_CASE,)),
+    command(commands.ReleasePicture, release_picture, loads=(OF_CASE,)),
     command(commands.SavePublicCategories, save_categories),
 )

@@ -1,12 +1,10 @@
 """The command handler for internal notes."""
 
-from operator import attrgetter
-
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.views.notes import NoteReceipt
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE, CaseStore
 from services.intake.case.store.saving import load_for_command
 from services.intake.note import note
 from services.intake.note.repository import NoteJournal
@@ -25,4 +23,4 @@ def add_note(command: AddNote, uow: UnitOfWork) -> NoteReceipt:
     return NoteReceipt(note_id=written.note_id, case_id=case.case_id)
 
 
-COMMANDS = (command(AddNote, add_note, loads=((CaseStore, attrgetter("case_id")),)),)
+COMMANDS = (command(AddNote, add_note, loads=(OF_CASE,)),)

@@ -1,7 +1,6 @@
 """The handlers that the procedures share; each procedure adds its own rules."""
 
 from collections.abc import Sequence
-from operator import attrgetter
 from uuid import UUID
 
 from msgspec.structs import replace
@@ -30,7 +29,7 @@ from services.intake.case.model.proceeding import get_mediation, get_record
 from services.intake.case.model.states import SIX_STEPS, State, Step
 from services.intake.case.queries.cases import load_visible
 from services.intake.case.store import reads
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE
 from services.intake.case.store.saving import load_for_command, save
 from services.intake.changes.disclosure import list_visible_absences
 from services.intake.proceedings.application import rules as application
@@ -150,6 +149,8 @@ def _filter_record(case: Case, principal: Principal, disclosure: Disclosure) -> 
     )
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
-COMMANDS = (command(ConcludeCase, conclude, loads=_OF_CASE), command(FollowUpCase, follow_up, loads=_OF_CASE))
+COMMANDS = (
+    command(ConcludeCase, conclude, loads=(OF_CASE,)),
+    command(FollowUpCase, follow_up, loads=(OF_CASE,)),
+)
 QUERIES = (answer(GetProceeding, get_proceeding),)

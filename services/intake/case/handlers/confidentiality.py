@@ -1,7 +1,6 @@
 """Command handlers for the confidentiality of a case."""
 
 from collections.abc import Callable
-from operator import attrgetter
 from typing import Any
 from uuid import UUID
 
@@ -16,7 +15,7 @@ from contracts.vocabulary import Role
 from services.intake.case.lifecycle.advancing import Actor
 from services.intake.case.model.states import By
 from services.intake.case.steps import complaints, confidentiality
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE
 from services.intake.case.store.saving import load_for_command, save
 from services.intake.reference.repository import find_unknown_departments
 from services.refusals import UnknownDepartment
@@ -59,5 +58,4 @@ def name_accused(command: NameAccused, uow: UnitOfWork) -> CaseReceipt:
     )
 
 
-_OF_CASE = (CaseStore, attrgetter("case_id"))
-COMMANDS = (command(NameAccused, name_accused, loads=(_OF_CASE,)),)
+COMMANDS = (command(NameAccused, name_accused, loads=(OF_CASE,)),)

@@ -1,7 +1,5 @@
 """Command handlers for the steps that correct a mistake in a case."""
 
-from operator import attrgetter
-
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import command
 from contracts.intake.commands import corrections as commands
@@ -15,7 +13,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.steps import classification, merging, restoring, triage
 from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.store.reads import find_case
-from services.intake.case.store.repository import CaseStore, MergedStore, SupporterStore
+from services.intake.case.store.repository import OF_CASE, CaseStore, MergedStore, SupporterStore
 from services.intake.case.store.saving import is_followed, load_for_command, save
 from services.intake.reference.repository import find_category, find_unknown_departments
 
@@ -92,9 +90,8 @@ def _recount_supporters(master: Case, uow: UnitOfWork) -> tuple[EndedSupport, ..
     return tuple(EndedSupport(case_id=master.case_id, account_id=each) for each in sorted(gone))
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(WithdrawCase, withdraw, loads=_OF_CASE),
-    command(commands.CorrectCategory, correct_category, loads=_OF_CASE),
-    command(commands.UnmergeCase, unmerge, loads=_OF_CASE),
+    command(WithdrawCase, withdraw, loads=(OF_CASE,)),
+    command(commands.CorrectCategory, correct_category, loads=(OF_CASE,)),
+    command(commands.UnmergeCase, unmerge, loads=(OF_CASE,)),
 )

@@ -1,7 +1,6 @@
 """Command handlers for answers, additions and objections, whose text may describe a danger to life."""
 
 from functools import partial
-from operator import attrgetter
 from typing import Any
 
 import msgspec
@@ -24,7 +23,7 @@ from services.intake.case.model.states import State
 from services.intake.case.steps import corrections, later_danger, return_visit, screening, triage
 from services.intake.case.steps.later_danger import was_dismissed
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.case.store.repository import CaseStore, Timeline
+from services.intake.case.store.repository import OF_CASE, Timeline
 from services.intake.case.store.saving import (
     get_current_grid,
     load_for_command,
@@ -190,10 +189,9 @@ def _load_main_case(case: Case, uow: UnitOfWork) -> Case:
     return case
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(AnswerQuestion, wrap_with_secrecy_check(answer_question), loads=_OF_CASE),
-    command(AddText, wrap_with_secrecy_check(add_text), loads=_OF_CASE),
-    command(RecordDissatisfied, allow_takeover(record_dissatisfied), loads=_OF_CASE),
-    command(ReopenCase, allow_takeover(reopen), loads=_OF_CASE),
+    command(AnswerQuestion, wrap_with_secrecy_check(answer_question), loads=(OF_CASE,)),
+    command(AddText, wrap_with_secrecy_check(add_text), loads=(OF_CASE,)),
+    command(RecordDissatisfied, allow_takeover(record_dissatisfied), loads=(OF_CASE,)),
+    command(ReopenCase, allow_takeover(reopen), loads=(OF_CASE,)),
 )

@@ -48,6 +48,7 @@ from services.intake.case.steps.merging import SupportedCase
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.store import repeated_reports, used_photos
 from services.intake.case.store.repository import (
+    OF_CASE,
     CaseStore,
     MergedStore,
     NumberStore,
@@ -305,12 +306,11 @@ def _list_department_codes(command: commands.ClassifyCase) -> list[str]:
     return [*([] if command.lead is None else [command.lead]), *command.co_handlers]
 
 
-_OF_CASE = (CaseStore, attrgetter("case_id"))
 _PLACE = (PlaceStore, lambda command: filter_valid_codes(command.grid_code))
 _CATEGORY = (CategoryStore, lambda command: filter_valid_codes(command.category))
-_NEW = (_OF_CASE, (PlaceStore, lambda fact: filter_valid_codes(fact.grid)), _CATEGORY)
+_NEW = (OF_CASE, (PlaceStore, lambda fact: filter_valid_codes(fact.grid)), _CATEGORY)
 _PHOTOS = (used_photos.UsedPhotos, lambda fact: used_photos.list_fingerprints(getattr(fact, "evidence", ())))
-_REPORT = (_OF_CASE, _PLACE, _CATEGORY)
+_REPORT = (OF_CASE, _PLACE, _CATEGORY)
 COMMANDS = (
     command(
         commands.ReportCase,
@@ -322,9 +322,9 @@ COMMANDS = (
         ),
     ),
     command(commands.SettleOnSpot, settle_on_spot, loads=_REPORT),
-    command(commands.AskReporter, ask_reporter, loads=(_OF_CASE,)),
-    command(commands.SupportCase, support, loads=(_OF_CASE, (SupporterStore, attrgetter("case_id")))),
-    command(commands.CorrectPlace, correct_place, loads=(_OF_CASE, _PLACE)),
+    command(commands.AskReporter, ask_reporter, loads=(OF_CASE,)),
+    command(commands.SupportCase, support, loads=(OF_CASE, (SupporterStore, attrgetter("case_id")))),
+    command(commands.CorrectPlace, correct_place, loads=(OF_CASE, _PLACE)),
     command(
         commands.MergeCase,
         allow_takeover(merge),
@@ -346,7 +346,7 @@ COMMANDS = (
         commands.ClassifyCase,
         classify,
         loads=(
-            _OF_CASE,
+            OF_CASE,
             _CATEGORY,
             (DepartmentStore, lambda command: filter_valid_codes(*_list_department_codes(command))),
         ),
@@ -357,21 +357,21 @@ COMMANDS = (
     command(
         commands.RecordSatisfied,
         allow_takeover(_make_command_handler(return_visit.record_satisfied)),
-        loads=(_OF_CASE,),
+        loads=(OF_CASE,),
     ),
-    command(commands.ArchiveCase, archive, loads=(_OF_CASE, (StoredTimelines, attrgetter("case_id")))),
+    command(commands.ArchiveCase, archive, loads=(OF_CASE, (StoredTimelines, attrgetter("case_id")))),
     *(
-        command(command_type, _make_command_handler(decision), loads=(_OF_CASE,))
+        command(command_type, _make_command_handler(decision), loads=(OF_CASE,))
         for command_type, decision in _collect_decisions().items()
     ),
 )
 EVENTS = (
     *(
-        on(fact, _make_event_handler(external_events.apply_order_event), loads=(_OF_CASE, _PHOTOS))
+        on(fact, _make_event_handler(external_events.apply_order_event), loads=(OF_CASE, _PHOTOS))
         for fact in external_events.ORDER_STEPS
     ),
-    on(ResolutionAdopted, _make_event_handler(external_events.apply_resolution), loads=(_OF_CASE,)),
-    on(ResolutionDeclined, _make_event_handler(external_events.close_by_conference), loads=(_OF_CASE,)),
+    on(ResolutionAdopted, _make_event_handler(external_events.apply_resolution), loads=(OF_CASE,)),
+    on(ResolutionDeclined, _make_event_handler(external_events.close_by_conference), loads=(OF_CASE,)),
     on(WatchEscalated, create_from_watch),
     on(ResolutionCertified, create_from_resolution, loads=_NEW),
 )

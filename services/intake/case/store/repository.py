@@ -1,7 +1,8 @@
 """Stores through which handlers and timers load and save cases. Queries use `reads.py`."""
 
 from collections.abc import Mapping
-from datetime import date, datetime
+from datetime import date
+from operator import attrgetter
 from typing import Any, ClassVar
 from uuid import UUID
 
@@ -20,24 +21,7 @@ from services.intake.case.model.tables import cases, numbers, salts, seals, supp
 from services.intake.case.steps.merging import Supporter, Supporters
 from services.intake.search import terms
 
-_ARCHIVABLE = (
-    "WHERE closed_at <= %(before)s AND archived_at IS NULL "
-    "ORDER BY closed_at LIMIT %(limit)s FOR UPDATE SKIP LOCKED"
-)
 _NOT_LOCKED = "WHERE case_id = ANY(%(ids)s) ORDER BY case_id FOR UPDATE SKIP LOCKED"
-_OPEN_AT = """
-WHERE closed_at IS NULL AND aside_at IS NULL AND community = ANY(%(communities)s)
-AND (community, grid) IN (SELECT * FROM unnest(%(communities)s::text[], %(grids)s::text[]))
-LIMIT %(limit)s FOR UPDATE SKIP LOCKED
-"""
-_WITH_OPEN_WAIT = (
-    "WHERE case_id IN (SELECT case_id FROM case_wait WHERE also_for IS NULL) ORDER BY case_id FOR UPDATE"
-)
-_MERGED_INTO_CANCELLED = """
-WHERE master_id IS NOT NULL
-AND (SELECT master.state FROM cases AS master WHERE master.case_id = cases.master_id) = 'cancelled'
-LIMIT %(limit)s FOR UPDATE SKIP LOCKED
-"""
 _TIMELINES = "WHERE case_id = ANY(%(ids)s) ORDER BY case_id, position"
 # Locks the day's row and reads it, whether it stood there or not.
 _COUNT_ON = (
@@ -93,26 +77,13 @@ class CaseStore(TableStore[UUID, Case], table=cases, lock="UPDATE"):
         ]
         bulk.insert(self.connection, words, index_rows, on_conflict=_REINDEX)
 
-    def lock_archivable(self, *, closed_before: datetime, limit: int) -> list[Case]:
-        """Lock and read cases closed before a time and not archived; skip those locked elsewhere."""
-        return self.lock_where(_ARCHIVABLE, {"before": closed_before, "limit": limit})
-
-    def lock_open_at(self, places: list[tuple[str, str]], *, limit: int) -> list[Case]:
-        """Lock and read open cases by community and grid; skip those locked elsewhere."""
-        params = {"communities": [each for each, _ in places], "grids": [each for _, each in places]}
-        return self.lock_where(_OPEN_AT, {**params, "limit": limit})
-
-    def lock_with_open_wait(self) -> list[Case]:
-        """Lock and read the cases whose time limit has no roles yet."""
-        return self.lock_where(_WITH_OPEN_WAIT, {})
-
-    def lock_merged_into_cancelled(self, *, limit: int) -> list[Case]:
-        """Lock and read cases whose main case is cancelled."""
-        return self.lock_where(_MERGED_INTO_CANCELLED, {"limit": limit})
-
     def lock_unlocked(self, ids: list[UUID]) -> list[Case]:
         """Lock and read cases by id, skipping any case that another transaction has locked."""
         return self.lock_where(_NOT_LOCKED, {"ids": ids})
+
+
+# What a handler of one case prefetches.
+OF_CASE = (CaseStore, attrgetter("case_id"))
 
 
 def collect_indexed_fields(case: Case) -> terms.IndexedFields:

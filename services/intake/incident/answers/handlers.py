@@ -1,7 +1,6 @@
 """Gives each reporter of a merged case the result, and asks whether their problem is fixed."""
 
 from datetime import timedelta
-from operator import attrgetter
 
 import sqlalchemy as sa
 
@@ -26,7 +25,7 @@ from services.intake.case.model.expressions import IS_OPEN
 from services.intake.case.model.states import State
 from services.intake.case.model.tables import cases, merged_answer
 from services.intake.case.queries.cases import load_visible
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE, CaseStore
 from services.intake.case.store.saving import load_for_command, save
 from services.intake.incident.answers import answering, queries, steps
 from services.intake.incident.answers.repository import Answer, Answers, SharedResult, SharedResults
@@ -135,10 +134,9 @@ def answer_outcome(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
     return wrap_with_secrecy_check(add_reason)(addition, uow)
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(AnswerOutcome, answer_outcome, loads=_OF_CASE),
-    command(ShareResult, share_result, loads=_OF_CASE),
+    command(AnswerOutcome, answer_outcome, loads=(OF_CASE,)),
+    command(ShareResult, share_result, loads=(OF_CASE,)),
 )
 QUERIES = (
     answer(GetOutcome, queries.get_outcome),

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable
 from datetime import timedelta
-from operator import attrgetter
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -25,7 +24,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.expressions import IS_OPEN, has_flag
 from services.intake.case.model.states import UNRESOLVED, By, Step
 from services.intake.case.steps import restoring
-from services.intake.case.store.repository import CaseStore, StoredTimelines, Timeline
+from services.intake.case.store.repository import OF_CASE, CaseStore, StoredTimelines, Timeline
 from services.intake.case.store.saving import load_for_command, save
 from services.intake.incident.incident import Incident
 from services.intake.incident.joining.attaching import attach, find_incident_to_join
@@ -160,5 +159,5 @@ def _release_if_misplaced(case: Case, incident: Incident, uow: UnitOfWork) -> Ou
     return restoring.release(case, master_number=incident.number, ended=(), reason=reason, now=uow.now)
 
 
-COMMANDS = (command(LeaveIncident, leave, loads=((CaseStore, attrgetter("case_id")),)),)
+COMMANDS = (command(LeaveIncident, leave, loads=(OF_CASE,)),)
 QUERIES = ()

@@ -1,6 +1,5 @@
 """A dispatcher settles a help request, or makes it a danger."""
 
-from operator import attrgetter
 from uuid import UUID
 
 from msgspec.structs import replace
@@ -25,7 +24,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.states import UNRESOLVED
 from services.intake.case.steps import later_danger
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE
 from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
 from services.intake.danger.handlers import confirm
 from services.intake.incident.needs.repository import HelpRequests
@@ -80,4 +79,4 @@ def _report_apart(case: Case, uow: UnitOfWork) -> Case:
     return load_for_command(uow, second.case_id)
 
 
-COMMANDS = (command(AnswerHelpRequest, answer_request, loads=((CaseStore, attrgetter("case_id")),)),)
+COMMANDS = (command(AnswerHelpRequest, answer_request, loads=(OF_CASE,)),)

@@ -20,7 +20,13 @@ from contracts.intake.commands.incidents import (
 )
 from contracts.intake.incident_events import IncidentNews
 from contracts.intake.incident_queries import GetPublicIncident, ListIncidentProposals, ListPublicIncidents
-from contracts.intake.views.incidents import IncidentLogKind, IncidentReceipt, IncidentState, IncidentUpdate
+from contracts.intake.views.incidents import (
+    IncidentLogKind,
+    IncidentReceipt,
+    IncidentState,
+    IncidentUpdate,
+    Supply,
+)
 from contracts.vocabulary import Role
 from services.intake.case.lifecycle import guards
 from services.intake.case.model import validation
@@ -32,13 +38,12 @@ from services.intake.case.store.repository import CaseStore
 from services.intake.case.store.saving import save
 from services.intake.incident.incident import Incident
 from services.intake.incident.joining.handlers import attach_confirmed
-from services.intake.incident.joining.supplies import infer_supply
+from services.intake.incident.joining.supplies import find_stated_outage, infer_supply
 from services.intake.incident.repository import IncidentStore, save_with_log_entry
 from services.intake.incident.running import ending, overlaps, proposals, queries, restoring, steps
 from services.intake.incident.running.area import find_rival, require_area
 from services.intake.incident.running.notifications import announce, notify_staff
 from services.intake.incident.running.steps import CurrentIncidents
-from services.intake.incident.running.supply import correct_supply
 from services.intake.reference.repository import DepartmentStore, find_category
 from services.refusals import UnknownCategory, UnknownDepartment
 
@@ -95,7 +100,7 @@ def change(command: ChangeIncident, uow: UnitOfWork) -> IncidentReceipt:
     planned = overlaps.find_absorbed(command.absorbs, incident, uow)
     area = require_area((*command.places, *(planned.places if planned else ())), uow)
     changed = replace(incident, title=_require_text(command.title, "title"), **area._asdict())
-    changed = replace(changed, supply=correct_supply(incident, command))
+    changed = replace(changed, supply=_correct_supply(incident, command))
     if planned:
         changed = replace(changed, latest=overlaps.combine_updates(planned, incident, uow.now))
     if changed == incident:
@@ -298,6 +303,16 @@ def _require_text(text: str, field: str) -> str:
     if not (found := validation.clean_text(text, field)):
         raise Invalid("write a few words", field=field)
     return found
+
+
+def _correct_supply(incident: Incident, command: ChangeIncident) -> Supply:
+    """Return the supply after a change: the chosen one, or the one that only the new title states."""
+    stated = find_stated_outage(command.title)
+    return (
+        command.supply
+        or (stated if stated != find_stated_outage(incident.title) else None)
+        or incident.supply
+    )
 
 
 _MAIN = ((CaseStore, attrgetter("incident_id")),)

@@ -1,7 +1,5 @@
 """The command and query handlers of an application 申请办事."""
 
-from operator import attrgetter
-
 import sqlalchemy as sa
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -36,7 +34,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.expressions import IS_OPEN
 from services.intake.case.model.proceeding import get_application, get_decision
 from services.intake.case.model.states import UNRESOLVED
-from services.intake.case.store.repository import CaseStore, WaitStore
+from services.intake.case.store.repository import OF_CASE, CaseStore, WaitStore
 from services.intake.case.store.saving import find_own_category, load_for_command, save
 from services.intake.proceedings.application import catalogue, sending, steps
 from services.intake.recognition.repository import get_recogniser
@@ -190,11 +188,10 @@ def _build_summary(
     return replace(summary, address=case.place.address, household=case.place.household) if is_own else summary
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
     command(SaveCatalogueItem, catalogue.save_item),
-    command(TakeApplication, take, loads=_OF_CASE),
-    command(SupplyPapers, supply, loads=_OF_CASE),
-    command(VoidCertificate, void, loads=_OF_CASE),
+    command(TakeApplication, take, loads=(OF_CASE,)),
+    command(SupplyPapers, supply, loads=(OF_CASE,)),
+    command(VoidCertificate, void, loads=(OF_CASE,)),
 )
 QUERIES = (answer_anyone(GetCatalogue, catalogue.get_catalogue), answer(ListApplications, list_applications))

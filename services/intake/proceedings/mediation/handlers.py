@@ -1,7 +1,5 @@
 """The command handlers of a mediation 人民调解."""
 
-from operator import attrgetter
-
 from msgspec import UNSET
 from msgspec.structs import replace
 
@@ -20,7 +18,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.proceeding import get_mediation
 from services.intake.case.model.validation import clean_text
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE
 from services.intake.case.store.saving import get_current_grid, save, take_case_number
 from services.intake.proceedings.common.loading import load_for_caller
 from services.intake.proceedings.mediation import steps, violence
@@ -93,9 +91,8 @@ def _report_separately(
     save(violence.report(dispute, second, category, found, now=uow.now), uow)
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(RecordDispute, record_dispute, loads=_OF_CASE),
-    command(OpenMediation, open_mediation, loads=_OF_CASE),
-    command(RecordMediationMeeting, record_meeting, loads=_OF_CASE),
+    command(RecordDispute, record_dispute, loads=(OF_CASE,)),
+    command(OpenMediation, open_mediation, loads=(OF_CASE,)),
+    command(RecordMediationMeeting, record_meeting, loads=(OF_CASE,)),
 )

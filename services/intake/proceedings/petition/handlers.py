@@ -1,7 +1,6 @@
 """The command and query handlers of a petition 信访."""
 
 from datetime import date
-from operator import attrgetter
 from uuid import uuid5
 
 from chassis.data.engine import Database
@@ -29,7 +28,7 @@ from services.intake.case.model.proceeding import get_petition
 from services.intake.case.model.states import State, Step
 from services.intake.case.steps import alarms, splitting
 from services.intake.case.store import reads
-from services.intake.case.store.repository import CaseStore
+from services.intake.case.store.repository import OF_CASE, CaseStore
 from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
 from services.intake.proceedings.petition import rules, steps
 from services.intake.recognition.repository import get_recogniser
@@ -112,11 +111,10 @@ def _load_written_answer(case: Case, uow: UnitOfWork) -> str:
     return next((each.detail.get("text", "") for each in entries if each.position == position), "")
 
 
-_OF_CASE = ((CaseStore, attrgetter("case_id")),)
 COMMANDS = (
-    command(commands.AcceptPetition, accept, loads=_OF_CASE),
-    command(commands.NamePetitionLeader, name_leader, loads=_OF_CASE),
-    command(commands.LinkPetition, link, loads=_OF_CASE),
-    command(commands.RequestPetitionReview, request_review, loads=_OF_CASE),
+    command(commands.AcceptPetition, accept, loads=(OF_CASE,)),
+    command(commands.NamePetitionLeader, name_leader, loads=(OF_CASE,)),
+    command(commands.LinkPetition, link, loads=(OF_CASE,)),
+    command(commands.RequestPetitionReview, request_review, loads=(OF_CASE,)),
 )
 QUERIES = (answer(ListOpenPetitions, list_open_petitions),)
