@@ -74,12 +74,8 @@ def test_the_category_of_another_department_moves_the_order_there(before: tuple[
     case = case_of(loop)
     assert orders_of(loop)[1:] == [("ZJJ", "offered", PIPES)]
     assert (loop.orders()[0].is_running, loop.orders()[0].waits) == (False, None)
-    assert (case.state, case.work.lead, case.work.co_handlers, due_day(loop)) == (
-        State.CLASSIFIED,
-        "ZJJ",
-        ("GDS",),
-        "06-25",
-    )
+    assert (case.state, case.work.lead) == (State.CLASSIFIED, "ZJJ")
+    assert (case.work.co_handlers, due_day(loop)) == (("GDS",), "06-25")
 
 
 def test_after_the_answer_only_the_category_changes_and_the_next_cycle_has_its_limit() -> None:
@@ -120,11 +116,8 @@ def test_only_the_reporter_undoes_a_withdrawal() -> None:
 
 def test_an_unmerged_case_gets_a_new_order_in_the_same_cycle() -> None:
     loop = after("report another", "classify", "merge", "unmerge")
-    assert (case_of(loop).state, case_of(loop).master_id, case_of(loop).work.lead) == (
-        State.REPORTED,
-        None,
-        None,
-    )
+    assert (case_of(loop).state, case_of(loop).master_id) == (State.REPORTED, None)
+    assert case_of(loop).work.lead is None
     loop.walk("classify")
     assert orders_of(loop) == [("CGJ", "recalled", CATEGORY), ("CGJ", "offered", CATEGORY)]
     assert case_of(loop).work.cycle == 1
@@ -186,12 +179,8 @@ def test_a_lapse_and_a_refusal_are_undone() -> None:
     assert case_of(loop).state is State.CANCELLED
     loop.walk("restore", "refuse", "restore")
     case = case_of(loop)
-    assert (case.state, case.ending.cancelled_for, case.ending.refusal, case.ending.aside_at) == (
-        State.REPORTED,
-        None,
-        None,
-        None,
-    )
+    assert (case.state, case.ending.cancelled_for) == (State.REPORTED, None)
+    assert (case.ending.refusal, case.ending.aside_at) == (None, None)
 
 
 def test_a_returned_case_is_due_in_four_working_hours_and_the_dispatcher_is_reminded() -> None:

@@ -186,18 +186,10 @@ def test_a_check_that_fails_sends_the_same_lead_round_again() -> None:
     before = a_case(state=State.ANSWERED, handler_id=HANDLER, due_at=NOW, due_provisional=True)
     decided = fail(before, point=metres_north(150))
     after = decided.case
-    assert (after.state, after.work.cycle, after.work.escalation, after.work.lead) == (
-        State.CLASSIFIED,
-        2,
-        0,
-        "CGJ",
-    )
-    assert (after.work.order_id, after.work.handler_id, after.work.due_at, after.work.due_provisional) == (
-        None,
-        None,
-        None,
-        False,
-    )
+    assert (after.state, after.work.cycle) == (State.CLASSIFIED, 2)
+    assert (after.work.escalation, after.work.lead) == (0, "CGJ")
+    assert (after.work.order_id, after.work.handler_id) == (None, None)
+    assert (after.work.due_at, after.work.due_provisional) == (None, False)
     assert [(each.stage, each.cycle) for each in after.documents] == [("check", 1)]
     (event,) = decided.events
     assert isinstance(event, CaseReworked)
@@ -244,11 +236,8 @@ def test_who_fails_it_stands_there_works_in_the_grid_and_has_not_handled_it() ->
 def test_a_satisfied_reporter_closes_the_case() -> None:
     decided = satisfied()
     assert decided.case.state is State.CLOSED
-    assert (decided.case.ending.closed_at, decided.case.ending.score, decided.case.ending.resolved) == (
-        LATER,
-        5,
-        True,
-    )
+    assert (decided.case.ending.closed_at, decided.case.ending.score) == (LATER, 5)
+    assert decided.case.ending.resolved is True
     (event,) = decided.events
     assert isinstance(event, CaseClosed)
     assert (event.closure, event.resolved, event.score) == (Closure.SATISFIED, True, 5)
@@ -276,11 +265,8 @@ def test_the_first_and_second_dissatisfaction_send_the_case_round_again(escalati
     before = a_case(state=State.CHECKED, escalation=escalation, cycle=escalation + 1, handler_id=HANDLER)
     decided = dissatisfied(before)
     after = decided.case
-    assert (after.state, after.work.cycle, after.work.escalation) == (
-        State.CLASSIFIED,
-        escalation + 2,
-        escalation + 1,
-    )
+    assert (after.state, after.work.cycle) == (State.CLASSIFIED, escalation + 2)
+    assert after.work.escalation == escalation + 1
     assert (after.work.order_id, after.work.handler_id, after.work.lead) == (None, None, "CGJ")
     (event,) = decided.events
     assert isinstance(event, CaseReopened)

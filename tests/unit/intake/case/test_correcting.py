@@ -39,12 +39,8 @@ def correct(
 def test_the_place_is_put_right_and_the_timeline_does_not_say_where_it_is(by: Principal, role: str) -> None:
     decided = correct(by, point=BESIDE, address="桥头街 18 号")
     case, (entry,), (event,) = decided.case, decided.entries, decided.events
-    assert (case.place.point, case.place.address, case.place.grid, case.state) == (
-        BESIDE,
-        "桥头街 18 号",
-        "c01-g01",
-        State.ANSWERED,
-    )
+    assert (case.place.point, case.place.address) == (BESIDE, "桥头街 18 号")
+    assert (case.place.grid, case.state) == ("c01-g01", State.ANSWERED)
     assert entry.role == role
     assert entry.detail == {"reason": REASON, "changed": "point,address", "moved_m": "567"}
     assert isinstance(event, CasePlaceCorrected)

@@ -65,11 +65,8 @@ def test_a_recognised_danger_waits_for_the_dispatcher_with_the_category_that_was
 
 def test_a_ticked_danger_needs_no_confirmation_and_passes_the_dispatcher_too() -> None:
     case, (event,) = reported(danger=True)[:2]
-    assert (case.state, case.classification.category, case.danger.status) == (
-        State.REPORTED,
-        LAMP.code,
-        DangerStatus.ALERTED,
-    )
+    assert (case.state, case.classification.category) == (State.REPORTED, LAMP.code)
+    assert case.danger.status == DangerStatus.ALERTED
     assert (event.danger, event.suspected) == (True, False)
 
 

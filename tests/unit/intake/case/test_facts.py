@@ -129,11 +129,8 @@ def test_a_redirect_within_a_cycle_makes_the_new_order_the_one_that_counts() -> 
     redirected = take(
         WorkOrderOffered, given_back, order_id=an_id("order 1b"), department="ZJJ", co_handlers=()
     ).case
-    assert (redirected.work.cycle, redirected.work.order_id, redirected.work.lead) == (
-        1,
-        an_id("order 1b"),
-        "ZJJ",
-    )
+    assert (redirected.work.cycle, redirected.work.order_id) == (1, an_id("order 1b"))
+    assert redirected.work.lead == "ZJJ"
     assert take(WorkOrderSigned, redirected, order_id=first.work.order_id).entries[0].late
     assert take(WorkOrderSigned, redirected).case.state is State.IN_PROGRESS
 
@@ -204,12 +201,8 @@ def test_a_resolution_names_the_lead_and_the_date_of_a_new_cycle() -> None:
     decided = external_events.apply_resolution(case, an_adoption(case), now=LATER)
     after = decided.case
     assert (after.state, after.work.cycle, after.work.escalation) == (State.CLASSIFIED, 4, 2)
-    assert (after.work.lead, after.work.co_handlers, after.work.order_id, after.work.handler_id) == (
-        "ZJJ",
-        (),
-        None,
-        None,
-    )
+    assert (after.work.lead, after.work.co_handlers) == ("ZJJ", ())
+    assert (after.work.order_id, after.work.handler_id) == (None, None)
     assert after.work.due_at is None
     (event,) = decided.events
     assert isinstance(event, CaseReopened)

@@ -164,12 +164,8 @@ def test_a_new_fact_takes_a_closed_case_round_again(escalation: int) -> None:
     decided = reopen(before)
     after = decided.case
     assert (after.state, after.work.cycle, after.work.escalation) == (State.CLASSIFIED, 2, escalation + 1)
-    assert (after.ending.closure, after.ending.score, after.ending.resolved, after.ending.closed_at) == (
-        None,
-        None,
-        None,
-        None,
-    )
+    assert (after.ending.closure, after.ending.score) == (None, None)
+    assert (after.ending.resolved, after.ending.closed_at) == (None, None)
     assert (after.work.order_id, after.work.handler_id, after.work.attempts) == (None, None, ())
     assert (after.work.due_at, after.work.due_provisional) == (None, False)
     (event,) = decided.events
@@ -184,11 +180,8 @@ def test_the_third_time_it_goes_before_the_conference_and_again_as_another_matte
     before = a_case(state=State.CLOSED, escalation=2, cycle=3, closure=Closure.CONFERENCE, closed_at=NOW)
     decided = reopen(before)
     assert (decided.case.state, decided.case.work.cycle) == (State.AWAITING_CONFERENCE, 3)
-    assert (decided.case.ending.closed_at, decided.case.ending.closure, decided.case.work.escalation) == (
-        None,
-        None,
-        2,
-    )
+    assert (decided.case.ending.closed_at, decided.case.ending.closure) == (None, None)
+    assert decided.case.work.escalation == 2
     (event,) = decided.events
     assert isinstance(event, CaseEscalated)
     assert (event.escalation, event.conference) == (2, 1)

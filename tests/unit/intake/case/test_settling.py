@@ -55,17 +55,10 @@ def test_a_small_matter_is_reported_and_closed_in_one_step() -> None:
     decided = settle()
     case = decided.case
     assert (case.state, case.ending.closure, case.ending.closed_at) == (State.CLOSED, Closure.SELF, NOW)
-    assert (case.number, case.report.reported_by, case.report.reporter_id) == (
-        NUMBER,
-        "grid_worker",
-        an_id("worker"),
-    )
-    assert (case.classification.category, case.work.lead, case.ending.score, case.ending.resolved) == (
-        "0101",
-        None,
-        None,
-        None,
-    )
+    assert (case.number, case.report.reported_by) == (NUMBER, "grid_worker")
+    assert case.report.reporter_id == an_id("worker")
+    assert (case.classification.category, case.work.lead) == ("0101", None)
+    assert (case.ending.score, case.ending.resolved) == (None, None)
     assert [(each.media_id, each.stage) for each in case.documents] == [
         (an_id("before"), "report"),
         (an_id("after"), "result"),
