@@ -15,7 +15,7 @@ from contracts.intake.views.cases import CaseReceipt, Channel, PageOrder
 from contracts.vocabulary import Kind, Urgency
 from services.intake.case.access.authority import may_see_location
 from services.intake.case.access.disclosure import may_read
-from services.intake.case.model.case import Case, CaseId, build_case
+from services.intake.case.model.case import Case, CaseId, build_case, copy_fields
 from services.intake.case.model.danger import Danger
 from services.intake.case.model.states import SIX_STEPS, By, State
 from services.intake.case.queries.cases import find_calls, get_case, list_cases
@@ -297,7 +297,7 @@ def passes(case: Case, principal: Principal, filters: dict[str, Any]) -> bool:
     still_open = (
         filters.get("order") is not PageOrder.DUE or (case.ending.closed_at or case.ending.aside_at) is None
     )
-    return own and still_open and all(getattr(case, name) == value for name, value in named.items())
+    return own and still_open and copy_fields(case, tuple(named)) == named
 
 
 def expected(cases: list[Case], principal: Principal, typed: str, filters: dict[str, Any]) -> list[UUID]:

@@ -243,7 +243,7 @@ def test_two_households_resume_their_building_after_the_main_case_has_closed(int
     assert [each.stored.master_id for each in (*homes, single)] == [main.case_id] * 4 + [None]
     assert [orders(intake, each) for each in (main, first.case, second.case, third.case)] == [2, 1, 0, 0]
     assert third.stored.report.later_words == ("还是不行",)
-    assert "restored" in kinds(intake, third.case) is False
+    assert "restored" not in kinds(intake, third.case)
     assert not any(each.is_asked or each.outcome.finished_at for each in homes)
     finish(intake, main, cycle=2)
     assert all(each.is_asked and each.outcome.fixed is None for each in homes)
