@@ -169,8 +169,9 @@ def _list_reasons(visibility: Visibility) -> list[Condition]:
 
 
 def _is_own(visibility: Visibility) -> Condition:
-    account = visibility.reporter_id
-    return sa.false() if account is None else equals(c.reporter_id, account) | equals(c.submitter_id, account)
+    # The index of the table of cases lacks the submitter, who is always a resident.
+    columns = (c.reporter_id, c.submitter_id) if Role.RESIDENT in visibility.roles else (c.reporter_id,)
+    return sa.or_(*(equals(each, visibility.reporter_id) for each in columns))
 
 
 def _is_not_withheld(visibility: Visibility) -> Condition:

@@ -86,7 +86,7 @@ def list_reports(database: Database, principal: Principal, query: ListIncidentRe
         found = reads.list_reports(
             connection,
             incident,
-            visibility,
+            replace(visibility, department=None),
             unjoined=query.unjoined,
             for_lead=for_lead,
             offset=query.offset,
