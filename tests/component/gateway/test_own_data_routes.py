@@ -129,6 +129,14 @@ def test_the_file_has_answered_questions_and_answers_in_consultations(known: Cel
     assert all(each in shown for each in ("周六办公吗", "上午办公", "上门代录"))
 
 
+def test_her_rating_of_a_merged_report_is_part_of_her_own_data(known: Cell) -> None:
+    known.rpc.tell("intake", "get_case", msgspec.structs.replace(VIEW, master_id=ORDER))
+    known.rpc.tell("intake", "get_outcome", {"result": "供暖已恢复。", "fixed": True, "score": 4})
+    report = known.get("/me/data", token=known.token("resident")).get_json()["reports"][0]
+    assert (report["resolved"], report["score"]) == (True, 4)
+    assert all(each in read_file(known) for each in ("供暖已恢复。", "评价：4分"))
+
+
 def test_the_page_that_shows_no_cases_does_not_wait_for_them(known: Cell) -> None:
     assert known.get("/me/data?with_cases=false", token=known.token("resident")).status_code == 200
     assert "get_case" not in {each.method for each in known.rpc.asked}

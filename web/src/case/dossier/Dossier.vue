@@ -50,7 +50,7 @@ const facts = [
       <p>{{ t.withheldHow }}</p>
       <p v-for="(role, part) in withheld" :key="part">
         {{
-          t.readBy(t.parts[part] ?? '', role === 'inspector' ? t.inspectorExports : t.ask(caseWords.roles[role!] ?? ''))
+          t.readBy(t.parts[part] ?? '', role === 'inspector' ? t.inspectorExports : t.ask(caseWords.roles[role] ?? ''))
         }}
       </p>
     </template>
