@@ -63,7 +63,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def confidential(self) -> bool:
         """Whether the caller may read confidential reports."""
-        return not self.roles.isdisjoint(CENTRE)
+        return self.district and not self.roles.isdisjoint(CENTRE)
 
     @property
     def is_limited(self) -> bool:

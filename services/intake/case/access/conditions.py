@@ -126,9 +126,17 @@ def is_co_handled_by(department: str) -> Condition:
     return sa.and_(c.co_handlers != inline("[]"), has_key(c.co_handlers, sa.literal(department, sa.Text)))
 
 
-def is_handled_by(department: str | None) -> Condition:
-    """Return the condition that a department leads or co-handles a case."""
-    return sa.false() if department is None else equals(c.lead, department) | is_co_handled_by(department)
+def is_handled_by(visibility: Visibility) -> Condition:
+    """Return the condition that the caller has a case as its lead or co-handler, and is not barred."""
+    if (department := visibility.department) is None:
+        return sa.false()
+    is_handler = equals(c.lead, department) | is_co_handled_by(department)
+    is_allowed: Condition = sa.true()
+    if department in {COMMUNITY_WORK, GUIDANCE_CENTRE}:
+        is_barred = sa.true() if department == COMMUNITY_WORK else inline(Role.DISPATCHER) == ACCUSED_ROLE
+        is_allowed = sa.or_(is_barred.is_not(sa.true()), _IS_RESCUE, is_one_of(c.state, UNRESOLVED))
+    alone = visibility.narrow_to(set())
+    return is_handler & is_not_hidden_from(alone, _RESTRICTION, is_call=IS_CALL, is_handler=is_allowed)
 
 
 def is_taken_by(account: UUID | None) -> Condition:
@@ -176,12 +184,9 @@ def _is_own(visibility: Visibility) -> Condition:
 
 def _is_not_withheld(visibility: Visibility) -> Condition:
     """Return the condition that neither a case's restriction nor the caller's session keeps it from her."""
-    department, account = visibility.department, visibility.reporter_id
-    is_handler = is_handled_by(department)
-    if department in {COMMUNITY_WORK, GUIDANCE_CENTRE}:
-        is_barred = sa.true() if department == COMMUNITY_WORK else inline(Role.DISPATCHER) == ACCUSED_ROLE
-        is_handler &= sa.or_(is_barred.is_not(sa.true()), _IS_RESCUE, is_one_of(c.state, UNRESOLVED))
-    is_shown = is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=is_handler)
+    account = visibility.reporter_id
+    is_shown = is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=sa.false())
+    is_shown |= is_handled_by(visibility)
     if account is not None and visibility.roles.isdisjoint(STAFF):
         is_shown |= is_supported_by(c.case_id, account)
     terms: list[Condition] = [is_shown | _is_own(visibility)]

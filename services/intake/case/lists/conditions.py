@@ -280,9 +280,9 @@ def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
     if sought is not None and visibility.department == COMMUNITY_WORK:
         is_held = sa.and_(c.lead == inline(COMMUNITY_WORK), json_at(c.privacy, "unread") == inline("true"))
         yield sa.or_(_IS_PRIVATE_DANGER, is_held).is_not(sa.true())
-    if sought is not None and not visibility.roles.isdisjoint(STAFF):
+    if sought is not None and (visibility.department or not visibility.roles.isdisjoint(STAFF)):
         has_number = sa.and_(*(contains(c.number, word) for word in sought.words))
-        yield sa.or_(is_in_audience(visibility), is_handled_by(visibility.department), has_number)
+        yield sa.or_(is_in_audience(visibility), is_handled_by(visibility), has_number)
 
 
 def contains(text: Expression, word: str) -> Condition:

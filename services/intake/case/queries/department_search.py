@@ -12,7 +12,6 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import HandledCases, PageOrder
-from contracts.procedures import CENTRE
 from services.intake.case.access.conditions import is_co_handled_by
 from services.intake.case.lists import reads
 from services.intake.case.lists.conditions import Listing
@@ -32,7 +31,7 @@ def find_handled_cases(database: Database, principal: Principal, query: FindHand
     department = principal.department
     if department is None:
         raise Forbidden
-    own = Visibility(department=department, roles=principal.roles - CENTRE)
+    own = Visibility(department=department, roles=principal.roles)
     filters = Filters(
         sought=terms.parse_search(query.q),
         unfinished=query.unfinished,

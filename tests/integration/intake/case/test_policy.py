@@ -10,24 +10,37 @@ from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.principal import Principal
+from contracts.intake.queries import FindHandledCases
+from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import CaseAudience, Procedure
 from contracts.vocabulary import Role
+from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.conditions import is_visible, may_read_original, split_visible
-from services.intake.case.access.disclosure import Access, find_any_disclosure, find_disclosure
+from services.intake.case.access.disclosure import (
+    Access,
+    find_any_disclosure,
+    find_disclosure,
+    hide_unreadable,
+)
+from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.reads import filter_cases
 from services.intake.case.model.danger import Alarm, Danger
 from services.intake.case.model.privacy import Inheritance, Privacy
 from services.intake.case.model.states import By, State
 from services.intake.case.model.tables import cases
 from services.intake.case.model.values import Accusation
+from services.intake.case.queries.department_search import find_handled_cases
 from services.intake.case.steps.merging import Supporter
 from services.intake.case.store.repository import CaseStore, SupporterStore
+from services.intake.search.terms import parse_search
 from services.visibility import get_visibility
 from tests.support.traits import traits_of
 from tests.unit.intake.builders import NOW, a_case
 
 ME, OTHER = UUID(int=1), UUID(int=2)
-DEPARTMENTS = ("CGJ", "DDC", "ZJJ")
+DEPARTMENTS = ("CGJ", "DDC", "COM")
 
 
 def draw_case(random, number):
@@ -84,7 +97,19 @@ def list_callers(stored):
         yield Principal(subject=str(ME), roles=frozenset({Role.RESIDENT}), scope=session)
 
 
-def test_lists_and_pages_agree_on_who_sees_and_who_reads_a_case(intake):
+def search(intake, caller):
+    filters, places = Filters(sought=parse_search("路灯")), get_location_visibility(caller)
+    listing = Listing(
+        visibility=get_visibility(caller), places=places, filters=filters, order=PageOrder.NEWEST
+    )
+    with intake.database.reading() as connection:
+        found = set(connection.scalars(filter_cases(sa.select(cases.c.case_id), listing)))
+    if caller.department:
+        found.update(find_handled_cases(intake.database, caller, FindHandledCases(q="路灯")).case_ids)
+    return found
+
+
+def test_lists_searches_and_pages_agree_on_who_sees_and_who_reads_a_case(intake):
     random = Random(1)
     stored = [draw_case(random, number) for number in range(10, 410)]
     supported = {each.case_id for each in stored[::7]}
@@ -108,9 +133,16 @@ def test_lists_and_pages_agree_on_who_sees_and_who_reads_a_case(intake):
             each.case_id
             for each in stored
             if find_any_disclosure(caller, each, supports=each.case_id in supported)
+            # A hidden case that her community handles is only in a clerk's list of orders.
+            if find_disclosure(caller, each) or not (caller.working_community and each.restriction.is_hidden)
         }
         found = ((each.case_id, find_disclosure(caller, each)) for each in stored)
         read = {key for key, disclosure in found if disclosure and disclosure.access is Access.ORIGINAL}
         assert select(is_visible(visibility)) == select(*split_visible(visibility)) == seen, caller
         assert select(may_read_original(visibility)) == read, caller
         assert seen
+        shown = ((each, find_any_disclosure(caller, each)) for each in stored)
+        readable = {
+            case.case_id for case, how in shown if how and "路灯" in hide_unreadable(case, how).report.text
+        }
+        assert search(intake, caller) <= readable, caller
