@@ -77,9 +77,9 @@ def upload(form: dict[str, Any]) -> Response:
     "GET", "/media/<uuid:media_id>", UPLOADERS, public_api=True, binary=SHOWN_TYPES, problems=("not_found",)
 )
 def own_media(media_id: UUID) -> Response:
-    """Return the file of one of your uploads."""
+    """Return the file of one of your uploads. With a shared phone number, get it from its case instead."""
     kept = app_services().uploads.find([media_id]).get(media_id)
-    if kept is None or kept.owner != principal().subject:
+    if kept is None or kept.owner != principal().subject or principal().shares_number:
         raise NotFound
     return send(kept, app_services().storage)
 
