@@ -67,7 +67,8 @@ def name_case(
     """
     if subject is None or subject.confidential is not False:
         return None
-    if template in _FOR_RESIDENTS and subject.private is not False:
+    is_for_staff = isinstance(template, Template) and template not in _FOR_RESIDENTS
+    if not is_for_staff and subject.private is not False:
         return None
     category = category and category.find_meaning(subject.meanings.get(category.code, 1))
     parts = [
