@@ -110,8 +110,11 @@ const longestOverdue = computed(() =>
 const overdueCountLabel = computed(
   () => `${overdueCases.value?.length ?? 0}${overdueCases.value?.length === MAX_OVERDUE_FETCHED ? '+' : ''}`,
 )
-const caseTitle = (each: { excerpt?: string | null; category: string | null; due_at?: string | null }) =>
-  inOneLanguage(each.excerpt ?? '') || categoryLabel(each, each.due_at)
+/** The report is printed and passed around, so it gives a private matter by its number. */
+function caseTitle(each: LateCase | OrderView): string {
+  if (!('order_id' in each)) return categoryLabel(each, each.due_at)
+  return each.is_private ? t.privateMatter : inOneLanguage(each.excerpt ?? '') || categoryLabel(each, each.due_at)
+}
 function formatDelay(due: string) {
   const measuredAt = workload.value?.late_cases ? Date.parse(workload.value.at) : now()
   return formatDuration(measuredAt - Date.parse(due))
