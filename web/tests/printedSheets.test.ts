@@ -1,0 +1,66 @@
+/** Private words are planted in all that a sheet is given, and searched for on the paper that others get. */
+import { expect, test } from 'vitest'
+import OutcomeSheet from '../src/case/mediation/OutcomeSheet.vue'
+import Report from '../src/desk/report/Report.vue'
+import Receipt from '../src/desk/window/Receipt.vue'
+import { within } from './controls'
+import { openAs } from './pages'
+import { AT, caseView } from './panes'
+import { json, type Received } from './server'
+
+const SECRET = '欧阳骁骅骐'
+const DISTRICT = { name_zh: '矿区', phones: [] }
+
+async function print({ press }: ReturnType<typeof openAs>, button: string) {
+  window.print = () => {}
+  await press(button)
+  return (await within(document.body).find('.print-out')).textContent
+}
+
+test.each(['agreed_in_writing', 'agreed_orally', 'not_agreed'])(
+  'the paper that the other party keeps has nothing that was said to the mediator (%s)',
+  async finding => {
+    const said = { text: SECRET, address: SECRET, question: SECRET, answer: SECRET, additions: [{ text: SECRET }] }
+    const props = {
+      view: { proceeding: { mediation: { meetings: [{ on: '2026-03-05', text: SECRET }] } } },
+      caseView: caseView(said),
+      conclusion: { finding, department: 'COM', on: '2026-03-09' },
+      ...{ persons: {}, mediatorName: '', facts: '楼上漏水', text: '七日内重做防水' },
+    }
+    const paper = await print(openAs('committee', OutcomeSheet, props, { '/district': DISTRICT }), '打印')
+    expect(paper).toContain('七日内重做防水')
+    expect(paper).not.toContain(SECRET)
+  },
+)
+
+test.each([true, false])(
+  'the window’s receipt has the words and the place unless they are secret (%s)',
+  async isSecret => {
+    const receipt = { case: { number: 'N-1' }, at: AT, kind: 'report', text: SECRET, where: SECRET, isSecret }
+    const page = openAs(
+      'clerk',
+      Receipt,
+      { receipt },
+      { '/offices/c02': { centre: { name: {} } }, '/district': DISTRICT },
+    )
+    const paper = await print(page, '打印')
+    expect([paper.includes('N-1'), paper.includes(SECRET)]).toEqual([true, !isSecret])
+  },
+)
+
+test('the report for the head of the district gives an overdue private matter by its number', async () => {
+  const order = { order_id: 'o', community: 'c02', department: 'XFJ', due_at: AT, category: '0703' }
+  const items = [
+    { ...order, case_id: 'a', number: 'N-1', excerpt: '路灯不亮', is_private: false },
+    { ...order, case_id: 'b', number: 'N-2', excerpt: SECRET, is_private: true },
+  ]
+  const period = ({ path }: Received) => {
+    const { since, until } = Object.fromEntries(new URLSearchParams(path.split('?')[1]))
+    return json({ since, until, at: AT, groups: [], communities: [], departments: [] })
+  }
+  const answers = { '/figures/workload': period, '/figures/review': period, '/orders': { items } }
+  const { page, says } = openAs('dispatcher', Report, {}, answers)
+  await says('N-2')
+  expect(page.textContent).toContain('路灯不亮')
+  expect(page.textContent).not.toContain(SECRET)
+})
