@@ -308,11 +308,12 @@ async function refresh(): Promise<void> {
 /** No receipt shows what was sent in these. */
 const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 'update']
 
-/** Storage loses an entry's content on arrival. The open page keeps it in memory, for the receipt. */
+/** Storage loses an entry's content on arrival. The open page keeps it in memory for the receipt, unless it is secret. */
 function withShownContent(entry: Entry): Entry {
   const hasReceipt = entry.state === 'arrived' && !entry.body.anonymous && !HOUSEHOLD_KINDS.includes(entry.kind)
   const shown = hasReceipt && entries.value.find(({ key }) => key === entry.key)
-  return shown ? { ...entry, title: shown.title, body: shown.body, attachments: shown.attachments } : entry
+  if (!shown || shown.body.confidential) return entry
+  return { ...entry, title: shown.title, body: shown.body, attachments: shown.attachments }
 }
 
 /** Delete old delivered entries and orphaned files. */
