@@ -1,2 +1,0 @@
-import{Ei as e,St as l,bi as n,ca as r,fa as i,ft as a,gi as o,yi as s,zi as c}from"./common-6209.js";import{t}from"./personalNumbers-a8cb.js";var u={key:0,role:`status`},d=l(e({__name:`NumberWarning`,props:{texts:{}},setup(e){let l=e,d=o(()=>t(l.texts.join(`
-`)));return(e,l)=>d.value.length?(c(),n(`p`,u,i(r(a).hasNumber(d.value)),1)):s(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{d as t};

@@ -1,1 +1,0 @@
-import{ht as e,pt as t}from"./common-6209.js";var n=Symbol(),r=e=>`heard ${e}`,i=n=>e(t(r(n)));export{i as n,r,n as t};

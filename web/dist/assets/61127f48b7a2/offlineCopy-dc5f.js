@@ -1,1 +1,0 @@
-var e=e=>Promise.resolve({...e,items:e.items.map(e=>e.confidential?{...e,excerpt:``,address:null,preview:null}:e)});export{e as t};

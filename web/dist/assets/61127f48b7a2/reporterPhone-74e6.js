@@ -1,1 +1,0 @@
-import{ia as e,jr as t,wt as n}from"./common-6209.js";function r(r,i){let a=e(),o=n();function s(e){e instanceof t&&[`reporter_unknown`,`no_phone`].includes(e.code)&&(o.error=i())}return{contact:a,lookup:o,revealPhone:()=>o.run(async()=>a.value=await r(),s)}}export{r as t};

@@ -1,1 +1,0 @@
-import{Pn as e,dr as t}from"./common-6209.js";var n=n=>e.post(t(`/messages/{message_id}/read`,n,{thread:!0}),{});export{n as t};

@@ -1,1 +1,0 @@
-import{Pn as e,dr as t,gi as n,or as r}from"./common-6209.js";import{h as i}from"./controls-bff6.js";function a(a,o){let{data:s}=r(()=>a()??``,{ask:async n=>n?e.get(t(`/cases/{case_id}`,{case_id:n})):null,isPrivate:!0});return n(()=>{var e;return i(((e=s.value)==null?void 0:e.danger_kinds)??o())})}export{a as t};

@@ -1,0 +1,1 @@
+import{gt as e,vt as t}from"./common-b544.js";var n=Symbol(),r=e=>`heard ${e}`,i=n=>t(e(r(n)));export{i as n,r,n as t};

@@ -1,0 +1,1 @@
+import{Pt as e}from"./common-b544.js";import{t}from"./words-df97.js";var n=({first_day:n,last_day:r})=>r?t.term(e(n),e(r)):t.restOfTerm(e(n)),r=e=>e.items.filter(({received:e})=>!e).length;function i(n){return r(n)?(n.is_overdue?t.overdue:t.due)(e(n.due_on)):t.complete}export{n,r,i as t};
