@@ -1,10 +1,13 @@
 <script setup lang="ts">
-import { computed, inject, ref, useId, watchEffect } from 'vue'
+import { computed, defineAsyncComponent, inject, ref, useId, watchEffect } from 'vue'
 import { isStaff } from '../session/session'
 import type { FieldProps } from './field'
 import { FORM } from './form'
 import { constraintError } from './validation'
 import { t } from './words'
+
+/** Only staff see it, so a resident's first page does not load it. */
+const ReadersNote = defineAsyncComponent(() => import('./readers/ReadersNote.vue'))
 
 /** The label, hint and error around any control, or around a `group` of them. The slot gets the control's attributes. */
 const props = defineProps<FieldProps & { group?: boolean }>()
@@ -19,9 +22,9 @@ const error = computed(() => form?.fieldErrors[fieldName.value])
 const isFirstError = computed(() => Object.keys(form?.fieldErrors ?? {})[0] === fieldName.value)
 /** Text typed while the form is being sent would be lost when it resets. */
 const isLocked = computed(() => !!form?.busy && !form.keepValues)
-const readersNote = computed(() => (props.readers && isStaff() ? t.readBy(t.readers[props.readers]) : ''))
+const namedReaders = computed(() => isStaff() && props.readers)
 const noteIds = computed(() =>
-  [props.hint && `${generatedId}-hint`, readersNote.value && `${generatedId}-readers`].filter(Boolean).join(' '),
+  [props.hint && `${generatedId}-hint`, namedReaders.value && `${generatedId}-readers`].filter(Boolean).join(' '),
 )
 const control = computed(() => ({
   id: controlId.value,
@@ -69,7 +72,7 @@ watchEffect(onCleanup => {
       <small v-if="optional" class="soft">{{ t.optional }}</small>
     </component>
     <slot :control="control" :is-locked="isLocked" />
-    <p v-if="readersNote" :id="`${generatedId}-readers`" class="soft">{{ readersNote }}</p>
+    <ReadersNote v-if="namedReaders" :id="`${generatedId}-readers`" :readers="namedReaders" />
     <p v-if="hint" :id="`${generatedId}-hint`" class="soft">{{ hint }}</p>
     <p v-if="error" :id="`${generatedId}-error`" class="fault" :role="isFirstError ? 'alert' : undefined">
       {{ error }}
