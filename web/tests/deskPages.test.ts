@@ -254,7 +254,7 @@ test('the page and the dossier say who supervised and why there is no address; n
   const told = ['督查员 王芳', '今天派遣', '区指导中心 赵强', '正在核实']
   for (const each of [...told, '仅经办人员可见']) await says(each)
   const dossier = await (await download('下载案卷')).text()
-  for (const each of [...told, '不列入案卷', '不含这一部分']) expect(dossier).toContain(each)
+  for (const each of [...told, '详细地址没有列入', '不含这一部分']) expect(dossier).toContain(each)
   expect(dossier).not.toContain('已与局长通话')
   ;(await field('含内部备注')).click()
   expect(await (await download('下载案卷')).text()).toContain('已与局长通话')

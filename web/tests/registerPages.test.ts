@@ -109,7 +109,7 @@ test.each([
   ['committee', HOME, 'register'],
   ['committee', WANG, 'moveOut'],
   ['inspector', HOME, ''],
-  ['inspector', WANG, ''],
+  ['inspector', WANG, 'windowCode'],
 ] as const)('the %s is offered nothing at %s that only the service centre may do', async (role, hash, allowed) => {
   const { page, says, findButton, paths } = open(role, hash)
   await says(MASKED.name)

@@ -42,6 +42,6 @@ def test_cases_are_found_classified_at_once_and_exported(district: District, sit
         desk.get_by_role("button", name="导出 Excel").click()
     rows = exported_rows(download.value)
     assert [row["内容"] for row in rows] == [f"'{texts[0]}", *texts[1:], "（保密件，内容不导出）"]
-    assert [row["地址"] for row in rows] == [*["0012\t"] * 3, ""]
+    assert [row["地址"] for row in rows] == [*["0012\t"] * 3, "（保密件，内容不导出）"]
     assert (rows[0]["类别名称"], rows[0]["社区名称"]) == ("路灯故障", "桥头社区")
     trail.take(DISPATCHER, secret, "refusal", REFUSAL)
