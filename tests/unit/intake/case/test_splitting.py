@@ -6,7 +6,7 @@ import pytest
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, IllegalTransition, StaleVersion
 from contracts.intake.events import CaseReported, CaseSplit
-from services.intake.case.model.case import Case
+from services.intake.case.model.case import Case, copy_fields
 from services.intake.case.model.states import State
 from services.intake.case.model.values import Stage
 from services.intake.case.steps import splitting
@@ -40,7 +40,7 @@ def test_the_second_case_has_the_reporter_the_time_and_the_evidence_of_the_first
     assert (second.case_id, second.number, second.state) == (an_id("second"), NUMBER, State.REPORTED)
     assert second.report.text == "另外小区南门的井盖也坏了，走路会踩空。"
     same = ("reporter_id", "reported_at", "occurred_at", "channel", "community", "grid", "point", "documents")
-    assert {name: getattr(second, name) for name in same} == {name: getattr(case, name) for name in same}
+    assert copy_fields(second, same) == {name: copy_fields(case, same)[name] for name in same}
     assert (first.report.text, first.state, first.documents) == (BOTH, State.REPORTED, case.documents)
 
 
