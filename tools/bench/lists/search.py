@@ -38,6 +38,7 @@ CASES, CONNECTIONS, SECONDS = 100_000, 8, 30.0
 GOAL_MS = 50.0
 _WARM_UP_S = 5.0
 _BATCH = 1000
+_LOAD_TIMEOUT_S = 600.0
 _TABLES = "cases, case_words"
 
 
@@ -101,7 +102,11 @@ class _HttpClient:
         self._tokens = tokens
 
     def query(self, kind: Kind, filters: dict[str, Any]) -> None:
-        self._client.get(f"/api/v1/cases?{urlencode(filters)}", token=self._tokens[kind.user.login])
+        token = self._tokens[kind.user.login]
+        if "q" in filters:
+            self._client.post("/api/v1/cases/search", filters, token=token)
+        else:
+            self._client.get(f"/api/v1/cases?{urlencode(filters)}", token=token)
 
     def close(self) -> None:
         self._client.close()
@@ -136,7 +141,7 @@ def measure(cell: Cell, display: Display, *, cases: int, connections: int, secon
 
 def load(url: str, number: int) -> None:
     """Write cases as intake does, in batches, and update PostgreSQL's statistics."""
-    database = Database(url, source="intake")
+    database = Database(url, source="intake", timeout_s=_LOAD_TIMEOUT_S)
     reports = iter(Reports(number, reference_data.read(), until=datetime.now(UTC)))
     context = Context.for_system()
     with closing(database):
