@@ -133,6 +133,17 @@ SENTENCES = {
         "这里没有正在进行的选举；如要反映问题，请改用投诉"
     ),
     "no run-off or repetition is due": "目前不需要另行选举或重新选举",
+    "online voting has to end after it begins": "线上投票的截止时间须晚于开始时间",
+    "online voting has to end at least two days before the polls open": (
+        "线上投票须比现场投票开始至少早两天结束"
+    ),
+    "this elector's online ballot was not destroyed; ask the committee for the mobile box": (
+        "这位选民没有被销毁的线上选票；需要流动票箱的，请找组织投票的委员会调整票箱"
+    ),
+    "voting has begun; only somebody whose online ballot was destroyed can still give a mandate": (
+        "投票已经开始，只有线上选票被销毁的人还能办理委托"
+    ),
+    "the polls are open, and the signing lists are fixed": "现场投票已经开始，签到名册不能再改",
     "online voting has to end at least an hour before the polls open, to print the lists": (
         "线上投票须比现场投票开始至少早一小时结束，以便打印签到名册"
     ),

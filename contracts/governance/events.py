@@ -200,6 +200,15 @@ class VoteNotCounted(msgspec.Struct, frozen=True, kw_only=True):
     presiding: tuple[UUID, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
+class OnlineBallotsDestroyed(msgspec.Struct, frozen=True, kw_only=True):
+    """Too few voted online beside ballot boxes. `persons` are those ballots' electors and their proxies."""
+
+    type: ClassVar[str] = "governance.vote.online_ballots_destroyed.v1"
+    vote_id: UUID
+    persons: tuple[UUID, ...]
+    at: datetime
+
+
 class VoterEvent(msgspec.Struct, frozen=True, kw_only=True):
     """The base class of events that lead to a message to everyone on a vote's roll."""
 
@@ -397,6 +406,7 @@ ALL = (
     ElectionContested,
     VoteObjectionAnswered,
     VoteNotCounted,
+    OnlineBallotsDestroyed,
     VoteAnnounced,
     VoteNoticeCorrected,
     VoteNoticeVoided,

@@ -285,6 +285,8 @@ recount_boxes_how: { zh: "在您自己的设备上核对各票箱的合计数；
 polling_places: { zh: "投票地点和时间", en: "Where and when to vote" }
 polls_open: { zh: "现场投票：{since}至{until}。", en: "At the polls: {since} to {until}." }
 online_open: { zh: "线上投票：{since}至{until}；已在线上投票的，不再领纸质选票。", en: "Online: {since} to {until}. Whoever has voted online gets no ballot paper." }
+online_minimum: { zh: "线上选票不足{number}张的，为了保密，不拆看、全部销毁，并通知本人改投纸质选票。", en: "If fewer than {number} vote online, their ballots are destroyed unopened to keep them secret, and each is told to vote on paper." }
+online_destroyed: { zh: "线上选票只有{number}张，已按公告全部销毁，没有拆看。这些人仍在签到名册上，以纸质选票为准。", en: "Only {number} voted online, so their ballots were destroyed unopened, as announced. They stay on the signing lists, and only their paper ballots count." }
 paper_only: { zh: "本次不设线上投票。", en: "There is no online voting." }
 box: { zh: "票箱", en: "Box" }
 box_polling_place: { zh: "投票站", en: "Polling place" }

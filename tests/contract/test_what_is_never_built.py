@@ -28,6 +28,7 @@ ALLOWED = {
     },
     "ballots are cast online": {
         "Subtotal.online",
+        "VoteView.min_online_ballots",
         *(f"{each}.online_until" for each in ("GiveNotice", "CorrectNotice", "VoteView")),
     },
     "where a case is": {

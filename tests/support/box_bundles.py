@@ -40,6 +40,11 @@ def a_question(*subtotals: Object, **online: int) -> Object:
     return signed_again(content | {"outcome": rules.decide("CN-2026.residents", content["counts"])})
 
 
+def with_minimum(content: Object, destroyed: object, minimum: int = 10) -> Object:
+    """Return a bundle whose notice required a minimum of online ballots."""
+    return signed_again(content | {"online": {"minimum": minimum, "destroyed": destroyed}})
+
+
 def all_in_favour(returned: int, **figures: int) -> Object:
     """Return the subtotal of a question's box with 20 on its list."""
     return a_subtotal(
@@ -147,4 +152,12 @@ SMALL_PARTS: dict[str, tuple[Callable[[], Object], bool]] = {
     "nine beside ten": (lambda: a_question(all_in_favour(9), all_in_favour(10)), False),
     "a small box beside the online ballots": (lambda: a_question(all_in_favour(9), no=10), False),
     "few online beside a box": (lambda: a_question(all_in_favour(10), no=9), False),
+    "nine online destroyed": (lambda: with_minimum(a_question(all_in_favour(13)), 9), True),
+    "ten online counted": (lambda: with_minimum(a_question(all_in_favour(13), no=10), 0), True),
+    "ten online within a subtotal": (lambda: with_minimum(a_question(all_in_favour(13, online=10)), 0), True),
+    "ten online destroyed": (lambda: with_minimum(a_question(all_in_favour(13)), 10), False),
+    "some online destroyed": (lambda: with_minimum(a_question(all_in_favour(13), no=10), 1), False),
+    "few online kept": (lambda: with_minimum(a_question(all_in_favour(13, online=3)), 0), False),
+    "a minimum that destroys more": (lambda: with_minimum(a_question(all_in_favour(13)), 12, 20), False),
+    "a text for the destroyed": (lambda: with_minimum(a_question(all_in_favour(13)), "3"), False),
 }

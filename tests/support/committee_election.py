@@ -112,18 +112,27 @@ def plan(database, vote=FIRST, *, by=CHAIR):
 
 
 def open_vote(database, vote=FIRST, *, days=15, online=False, by=CHAIR):
-    """Announce and open a vote of ten hours; with `online`, its first four are online."""
+    """Announce and open ten hours at the polls; with `online`, four online hours end two days before them."""
     opens_at = now(database) + days * DAY + HOUR
-    hours = {"online_until": opens_at + 4 * HOUR, "polls_open_at": opens_at + 5 * HOUR} if online else {}
+    polls = opens_at + 4 * HOUR + 2 * DAY if online else opens_at
+    hours = {"online_until": opens_at + 4 * HOUR, "polls_open_at": polls} if online else {}
     given = lead(
-        database, votes.GiveNotice, vote, by=by, opens_at=opens_at, closes_at=opens_at + 10 * HOUR, **hours
+        database, votes.GiveNotice, vote, by=by, opens_at=opens_at, closes_at=polls + 10 * HOUR, **hours
     )
     assert given.get("state") == "noticed", given
     pass_time(database, days * DAY + 2 * HOUR)
     timers.run_all(database)
 
 
-def close(database):
+def end_online(database):
+    pass_time(database, 4 * HOUR)
+    timers.run_all(database)
+
+
+def close(database, *, online=False):
+    if online:
+        end_online(database)
+        pass_time(database, 2 * DAY)
     pass_time(database, 10 * HOUR)
     timers.run_all(database)
 

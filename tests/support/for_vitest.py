@@ -19,7 +19,7 @@ from ops.cell import REPOSITORY
 from services.intake.case.lifecycle.guards import REACH_M
 from services.intake.case.model.states import RECORDED_AS, Step
 from tests.support.ballots import a_bundle
-from tests.support.box_bundles import a_committee, a_question, all_in_favour
+from tests.support.box_bundles import a_committee, a_question, all_in_favour, with_minimum
 from tests.support.tampering import ELECTION, a_secret_bundle
 from tools.bench.lists.desks import DESKS, WITHOUT_LIST
 
@@ -87,6 +87,7 @@ def make_bundles() -> dict[str, Any]:
         "election": a_bundle(ELECTION),
         "byBox": a_committee(),
         "withSubtotal": a_question(all_in_favour(13, online=3)),
+        "withDestroyed": with_minimum(a_question(all_in_favour(13)), 3),
     }
 
 

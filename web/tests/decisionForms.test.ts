@@ -3,6 +3,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import electionDesk from '../../tests/support/answers/governance.election_desk.json'
 import voteView from '../../tests/support/answers/governance.vote_view.json'
 import type { VoteView } from '../src/api/types'
+import BoxesPanel from '../src/decisions/boxes/BoxesPanel.vue'
 import BoxPlan from '../src/decisions/boxes/plan/BoxPlan.vue'
 import AnswerForm from '../src/decisions/courtyard/AnswerForm.vue'
 import DoorAnswers from '../src/decisions/courtyard/DoorAnswers.vue'
@@ -275,6 +276,17 @@ describe('an election committee', () => {
     await form.posts(['/votes/v/boxes', { boxes: [...items, { name: '上门票箱', kind: 'mobile', named: ['赵敏'] }] }])
   })
 
+  test('sends the mobile box to an elector whose online ballot was destroyed', async () => {
+    vi.stubGlobal('confirm', () => true)
+    const destroyed = { ...vote, state: 'open', destroyed_ballots: 3, polls_open_at: '2037-02-03T08:00:00+08:00' }
+    const items = [{ number: 1, name: '中心', kind: 'polling_place', places: [], listed: 120, stage: 'sealed' }]
+    const boxes = { '/votes/v/boxes/desk': { vote_id: 'v', items, may_print: true }, '/votes/v/boxes/visits': {} }
+    const page = openAs('clerk', BoxesPanel, { vote: destroyed }, { ...answers, ...boxes })
+    await pickElectors(page, '安排流动票箱：查找网上选票被销毁的人', ['赵敏'])
+    await page.posts(['/votes/v/boxes/visits', { entitlement_id: '赵敏' }])
+    await page.says('已为赵敏安排流动票箱')
+  })
+
   test('adds voting by phone to its notice, for a reason', async () => {
     const times = { polls_open_at: '2037-02-03T08:00:00+08:00', closes_at: '2037-02-03T17:00:00+08:00' }
     const { tick, fill, press, posts } = openAs('committee', NoticeForm, {
@@ -283,7 +295,7 @@ describe('an election committee', () => {
     await tick('此前也可以用手机投票')
     await fill('更正的原因', '增加网上投票。')
     await press('更正公告')
-    const online_until = expect.stringContaining('2037-02-02')
+    const online_until = expect.stringContaining('2037-01-31')
     await posts(['/votes/v/notice/corrections', { online_until, reason: '增加网上投票。' }])
   })
 

@@ -117,10 +117,16 @@ test.each([
     { opens_at: at(41), closes_at: at(41, '17:00') },
   ],
   [
-    'online until the evening before, if that is asked for',
+    'online until two full days before, if that is asked for',
     20,
     true,
-    { opens_at: at(27), online_until: at(29, '20:00'), polls_open_at: at(30), closes_at: at(30, '17:00') },
+    { opens_at: at(25), online_until: at(27, '20:00'), polls_open_at: at(30), closes_at: at(30, '17:00') },
+  ],
+  [
+    'on a later day, if election day leaves no time to vote online',
+    27,
+    true,
+    { opens_at: at(28), online_until: at(30, '20:00'), polls_open_at: at(33), closes_at: at(33, '17:00') },
   ],
 ])('a notice proposes voting %s', async (_, earliestDay, isOnline, times) => {
   const props = {

@@ -27,7 +27,8 @@ const noticed = {
   ...{ totals: null, outcome: null, published_at: null, options: ['c01'] },
   candidates: [{ code: 'c01', name: '赵文斌', post: 'member' }],
   opens_at: '2037-01-31T08:00:00+08:00',
-  online_until: '2037-02-02T20:00:00+08:00',
+  online_until: '2037-01-31T20:00:00+08:00',
+  min_online_ballots: 10,
   polls_open_at: '2037-02-03T08:00:00+08:00',
   closes_at: '2037-02-03T17:00:00+08:00',
 }
@@ -80,9 +81,10 @@ test('the handover list is printed with the entries in force, its due day and li
   expect(paper).not.toContain('还没找到')
 })
 
-test('the notice says that proxies close when voting by phone begins', async () => {
+test('the notice says that proxies close when voting by phone begins, and what becomes of few online ballots', async () => {
   const paper = await printNotice({})
   expect(paper).toContain(DEADLINE)
+  expect(paper).toContain('网上选票不足10张的')
   expect(paper).not.toContain('上一轮')
 })
 
@@ -103,6 +105,8 @@ test('the mandate form gives the deadline', async () => {
 test.each([
   [{}, `委托须在${DEADLINE}前登记`],
   [{ state: 'open' }, `委托登记已于${DEADLINE}截止`],
+  [{ state: 'open', destroyed_ballots: 3 }, '可在2037年2月3日 08:00（现场投票开始）前登记委托'],
+  [{ state: 'open', destroyed_ballots: 3 }, '凭书面委托书登记'],
   [{ state: 'roll_frozen', opens_at: null, online_until: null }, '以网上投票开始的时间为准'],
 ])('in %o the panel of proxies says “%s”', async (changes, text) => {
   await openAs('committee', Mandates, { vote: { ...noticed, ...changes } }).says(text)

@@ -49,7 +49,7 @@ test.each([
   [PLAIN, false],
   [WITH_PROXIES, true],
 ])('the window is offered mandates under %s: %s', (rule, isOffered) => {
-  expect(acceptsMandates({ subject: 'question', state: 'noticed', rule })).toBe(isOffered)
+  expect(acceptsMandates({ subject: 'question', state: 'noticed', roll_kind: 'owners', rule })).toBe(isOffered)
 })
 
 test('the recount in the browser knows the rule with proxies, and leaves the first version as it was', () => {

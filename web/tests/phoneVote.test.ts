@@ -30,7 +30,7 @@ function showVote(changes: object, items: object[] = [{ entitlement_id: 'e' }]) 
     await shown.press('下一步')
     await shown.press('投出')
   }
-  return { ...shown, cast }
+  return { ...shown, cast, vote: answers[path]! }
 }
 
 test.each([
@@ -89,6 +89,22 @@ test('a voter who marks too many names is stopped, and needs no polling place af
   await cast('李强', { standing: 'counted' })
   await says('已经投出')
   expect(page.textContent).not.toContain('您的投票地点')
+})
+
+test('a voter reads the minimum on her ballot, and what to do once it is destroyed', async () => {
+  const announced = {
+    online_until: '2037-01-31T20:00:00+08:00',
+    min_online_ballots: 10,
+    rule_data: { ...voteView.rule_data, proxies: 3 },
+  }
+  const { page, cast, says, vote } = showVote({ ...election, ...announced })
+  await says('李强')
+  expect(page.querySelector('form')!.textContent).toContain('网上选票不足10张的')
+  await cast('李强', { standing: 'counted' })
+  await says('已经投出')
+  Object.assign(vote, { online_until: '2020-01-31T20:00:00+08:00', destroyed_ballots: 3 })
+  refreshAll()
+  for (const text of ['这张网上选票已销毁', '您的投票地点：社区活动室', '办理委托，或登记流动票箱']) await says(text)
 })
 
 test('whoever comes after online voting is sent to the polling place', async () => {

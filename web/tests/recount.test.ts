@@ -9,8 +9,9 @@ interface Bundle {
   vote: { id: string }
   ballots: { choice: ('yes' | 'no' | 'abstain')[] }[]
 }
-const { secret, digest, receipt, election, byBox, withSubtotal } = askPython<
-  Record<'secret' | 'election' | 'byBox' | 'withSubtotal', Bundle> & Record<'digest' | 'receipt', string>
+const { secret, digest, receipt, election, byBox, withSubtotal, withDestroyed } = askPython<
+  Record<'secret' | 'election' | 'byBox' | 'withSubtotal' | 'withDestroyed', Bundle> &
+    Record<'digest' | 'receipt', string>
 >('bundles')
 const PUBLISHED = { [`/votes/${secret.vote.id}/bundle`]: secret }
 const ADOPTED = '结果一致：表决通过'
@@ -59,11 +60,14 @@ test('a voter finds what her receipt counts for, and that the notice board diffe
   expect((await find('li', '您的回执')).textContent).toContain(`计入了结果：${choice}`)
 })
 
-test('a voter reads why a receipt cannot be looked up', async () => {
-  await choose(withSubtotal)
+test.each([
+  ['已并入票箱小计', withSubtotal],
+  ['全部销毁，没有拆看。算数的是您的纸质选票', withDestroyed],
+])('a voter reads why a receipt cannot be looked up: %s', async (why, bundle) => {
+  await choose(bundle)
   await fill('#receipt', 'ab'.repeat(32))
   await press('再核对')
-  await find('li', '已并入票箱小计')
+  await find('li', why)
   await find('h1', '合计一致：表决通过')
 })
 

@@ -42,6 +42,16 @@ class PlanBoxes(VoteCommand):
     found_entitlements: tuple[tuple[UUID, ...], ...] = ()
 
 
+class AssignToMobileBox(VoteCommand):
+    """登记上门投票: move an elector whose online ballot was destroyed to the list of the first mobile box.
+
+    This is possible until the polls open. A vote that has no mobile box gets one.
+    """
+
+    method: ClassVar[str] = "assign_to_mobile_box"
+    entitlement_id: UUID
+
+
 class BoxCommand(GovernanceCommand[BoxReceipt]):
     """The base class of commands on one box."""
 

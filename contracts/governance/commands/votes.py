@@ -190,7 +190,7 @@ class GiveNotice(VoteCommand):
     If voting lasts less than an hour, or ends more than half a year ahead, `confirmed` must be true.
 
     A vote with ballot boxes is not extended. Such a vote takes online ballots only if `online_until` is set.
-    Its polls then open at `polls_open_at`; without `online_until` they open at `opens_at`.
+    Its polls then open at `polls_open_at`, at least two days later; otherwise they open at `opens_at`.
     """
 
     method: ClassVar[str] = "give_notice"

@@ -235,7 +235,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
 
     A round of a committee's election has an `election_id` and `posts`; `seats` and `elected` add up the
     posts. A vote with ballot boxes has `polls_open_at`, and takes online ballots only if it has
-    `online_until`.
+    `online_until`. If fewer than `min_online_ballots` are cast by then, they are destroyed unopened and their
+    voters vote on paper; `destroyed_ballots` is their number.
     """
 
     text: str
@@ -272,6 +273,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     post_results: tuple[PostResult, ...] = ()
     polls_open_at: datetime | None = None
     online_until: datetime | None = None
+    min_online_ballots: int = 0
+    destroyed_ballots: int = 0
 
 
 class PreliminaryResult(msgspec.Struct, frozen=True, kw_only=True):

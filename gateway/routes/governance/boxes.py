@@ -69,6 +69,13 @@ routes.command(
     },
 )
 routes.command(
+    f"{_BOXES}/visits",
+    boxes.AssignToMobileBox,
+    _COUNTERS,
+    problems=(*STEP, "conflict"),
+    example={"entitlement_id": "5a0c8f2e-6d0b-4f52-9d35-1c7a9e6b2f10"},
+)
+routes.command(
     f"{_BOXES}/totals",
     boxes.EnterBoxTotals,
     _COUNTERS,

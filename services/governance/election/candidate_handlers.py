@@ -16,7 +16,7 @@ from contracts.governance.views.votes import VoteReceipt
 from services.governance.election import mandates, naming
 from services.governance.reference.departures import refuse_dead
 from services.governance.roll.repository import Entries
-from services.governance.vote.box_repository import outdate_lists
+from services.governance.vote.box_repository import list_electors, outdate_lists
 from services.governance.vote.departed import list_standing, refuse_barred
 from services.governance.vote.mandate_repository import (
     MandateStore,
@@ -59,8 +59,11 @@ def give_mandate(command: GiveMandate, uow: UnitOfWork) -> VoteReceipt:
     existing = uow.store(MandateStore).get(vote.id) or ()
     both = (command.giver, command.holder)
     electors = () if vote.roll_id is None else filter_electors(uow.connection, vote.roll_id, both)
+    late = (
+        list_electors(uow.connection, vote.roll_id, vote.destroyed) if vote.roll_id and vote.destroyed else ()
+    )
     step, mandate = mandates.give_mandate(
-        vote, command, uow.principal, existing=existing, electors=electors, now=uow.now
+        vote, command, uow.principal, existing=existing, electors=electors, late_givers=late, now=uow.now
     )
     refuse_barred(vote, [command.giver], uow, field="giver")
     refuse_barred(vote, [command.holder], uow, field="holder")

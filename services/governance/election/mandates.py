@@ -1,7 +1,7 @@
 """Voting by proxy 委托投票, under 居委会组织法 (2026) article 19 and 物业管理条例 article 12. Pure.
 
 A mandate authorizes its holder to vote for its giver. Mandates are recorded from the naming of candidates
-until the vote opens.
+until the vote opens, and until the polls open for those whose online ballots were destroyed.
 """
 
 import re
@@ -26,7 +26,7 @@ from services.governance.vote.errors import (
     NotWritten,
     TooManyMandates,
 )
-from services.governance.vote.lifecycle import By, Step
+from services.governance.vote.lifecycle import By, State, Step
 from services.governance.vote.vote import (
     MIN_TEXT_LENGTH,
     StepOutcome,
@@ -86,15 +86,20 @@ def give_mandate(
     *,
     existing: Collection[Mandate],
     electors: Collection[UUID],
+    late_givers: Collection[UUID] = (),
     now: datetime,
 ) -> tuple[StepOutcome, Mandate]:
     """登记委托: record a mandate.
 
-    `existing` holds the mandates so far, and `electors` holds the accounts on the roll. Raises: Forbidden,
-    IllegalTransition, NoCandidates, TextTooShort, TextTooLong, NotWritten, and the refusals of
-    `validate_mandate`.
+    `existing` holds the mandates so far, `electors` the accounts on the roll, and `late_givers` those whose
+    online ballots were destroyed. Raises: Forbidden, IllegalTransition, Conflict, NoCandidates, TextTooShort,
+    TextTooLong, NotWritten, and the refusals of `validate_mandate`.
     """
     row = check_step(vote, Step.GIVE_MANDATE, principal, now=now)
+    if vote.state is State.OPEN and command.giver not in late_givers:
+        raise Conflict(
+            "voting has begun; only somebody whose online ballot was destroyed can still give a mandate"
+        )
     assert vote.rule is not None, "a vote whose roll is frozen has its rule"
     mandate = Mandate(
         giver=command.giver,

@@ -44,6 +44,7 @@ _COUNTED = sa.text(
 _QUARANTINED = sa.text("SELECT count(*) FROM open_ballot WHERE vote_id = :vote_id AND conflicting")
 _EMPTY_BOX = "DELETE FROM ballot_box WHERE vote_id = %(vote_id)s"
 _EMPTY_TABLE = "DELETE FROM ballot WHERE vote_id = %(vote_id)s"
+_FORGET_VOTERS = "DELETE FROM participation WHERE vote_id = %(vote_id)s"
 # An open ballot that was entered again in the same transaction stays.
 _TAKE_OUT = "DELETE FROM ballot WHERE vote_id = %(vote_id)s AND on_paper"
 _TAKE_OUT_OPEN = (
@@ -156,6 +157,16 @@ class BallotShuffles(Journal[UUID]):
             direct.execute(self.connection, _EMPTY_BOX, {"vote_id": vote_id})
             direct.execute(self.connection, _EMPTY_TABLE, {"vote_id": vote_id})
             bulk.insert(self.connection, ballot, box_rows)
+
+
+class BallotDestructions(Journal[UUID]):
+    """The votes with boxes whose online ballots this unit of work destroys."""
+
+    def write_many(self, rows: list[UUID]) -> None:
+        """Delete the ballots unread, and the participations, so that their voters can vote again."""
+        for vote_id in rows:
+            for statement in (_EMPTY_BOX, _FORGET_VOTERS):
+                direct.execute(self.connection, statement, {"vote_id": vote_id})
 
 
 class PaperRecount(NamedTuple):

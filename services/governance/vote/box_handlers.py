@@ -38,6 +38,17 @@ def plan_boxes(message: commands.PlanBoxes, uow: UnitOfWork) -> VoteReceipt:
     return save_without_step(vote, uow, action="plan_boxes")
 
 
+def assign_to_mobile_box(message: commands.AssignToMobileBox, uow: UnitOfWork) -> VoteReceipt:
+    """登记上门投票: send the mobile box to an elector. Raises: UnknownVote, Forbidden, Conflict."""
+    vote = load_for_command(message, uow)
+    box_access.require_counter(vote, uow.principal)
+    polling = boxes.assign_to_mobile_box(
+        vote, _require_polling(vote, uow), message.entitlement_id, now=uow.now
+    )
+    uow.store(Pollings).put(vote.id, polling)
+    return save_without_step(vote, uow, action="assign_to_mobile_box")
+
+
 def enter_box_totals(message: commands.EnterBoxTotals, uow: UnitOfWork) -> BoxReceipt:
     """录入票箱: enter a tally sheet.
 
@@ -144,6 +155,7 @@ _OF_VOTE = ((Votes, lambda message: message.vote_id),)
 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.PlanBoxes, plan_boxes, loads=_OF_VOTE),
+    command(commands.AssignToMobileBox, assign_to_mobile_box, loads=_OF_VOTE),
     command(commands.EnterBoxTotals, enter_box_totals, loads=_OF_VOTE),
     command(commands.MixBoxes, mix_boxes, loads=_OF_VOTE),
     command(commands.RecountBox, recount_box, loads=_OF_VOTE),

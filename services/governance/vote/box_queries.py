@@ -23,6 +23,7 @@ from services.governance.vote.departed import find_gone
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.guards import check_not_before
 from services.governance.vote.lifecycle import FINAL, State
+from services.governance.vote.online_minimum import list_struck_off
 from services.governance.vote.proxies import list_proxies
 from services.governance.vote.vote import Vote, is_leader
 
@@ -90,7 +91,7 @@ def get_listed_entitlements(
         check_not_before(printable_from, cell_now(connection))
         roll = box_repository.list_entitlements(connection, polling.roll_id)
         listed = polling.list_entitlements(
-            polling.get_box(query.box), roll, box_repository.list_voted_online(connection, vote.id)
+            polling.get_box(query.box), roll, list_struck_off(connection, vote)
         )
         proxies = [each for each in list_proxies(connection, vote) if each.entitlement_id in listed]
         gone = find_gone(connection, vote, box_repository.list_electors(connection, polling.roll_id, listed))

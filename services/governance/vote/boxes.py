@@ -25,6 +25,7 @@ MAX_NAME_LENGTH = 60
 # A ballot that was sent in the last second of online voting is stored by then.
 _LAST_BALLOT = timedelta(minutes=1)
 _EVE = timedelta(days=1)
+_MOBILE_BOX = "流动票箱"
 
 
 class Entry(msgspec.Struct, frozen=True, kw_only=True):
@@ -193,6 +194,35 @@ def check_late_change(vote: Vote, before: Polling, after: Polling, *, now: datet
         raise Conflict(
             "on the last day before the polls, only add mobile boxes, rename, or move single electors"
         )
+
+
+def assign_to_mobile_box(vote: Vote, polling: Polling, entitlement: UUID, *, now: datetime) -> Polling:
+    """登记上门投票: put an elector whose ballot was destroyed on a mobile box's list, adding one if needed.
+
+    Raises: Conflict, Invalid.
+    """
+    if entitlement not in (vote.destroyed or ()):
+        raise Conflict("this elector's online ballot was not destroyed; ask the committee for the mobile box")
+    if not can_plan(vote, now):
+        raise Conflict("the polls are open, and the signing lists are fixed")
+    own = polling.get_box(polling.find_box_number(entitlement))
+    if own.kind is BoxKind.MOBILE:
+        return polling
+    if all(each.kind is not BoxKind.MOBILE for each in polling.boxes):
+        if len(polling.boxes) >= MAX_BOXES:
+            raise Invalid(field="boxes", reason="too_many")
+        added = Box(number=len(polling.boxes) + 1, name=_MOBILE_BOX, kind=BoxKind.MOBILE)
+        polling = replace(polling, boxes=(*polling.boxes, added))
+    mobile = next(each for each in polling.boxes if each.kind is BoxKind.MOBILE)
+    without = replace(
+        own,
+        named=tuple(each for each in own.named if each != entitlement),
+        entitlements=tuple(each for each in own.entitlements if each != entitlement),
+    )
+    within = replace(
+        mobile, named=(*mobile.named, entitlement), entitlements=(*mobile.entitlements, entitlement)
+    )
+    return replace(polling.replace_box(without).replace_box(within), edition=polling.edition + 1)
 
 
 def _check_boxes(boxes: Sequence[PlannedBox], roll: frozenset[UUID]) -> None:

@@ -91,7 +91,10 @@ def cast(
     """
     account = require_account(principal)
     refuse_unless_open(vote, now)
-    if vote.has_boxes and (vote.online_until is None or vote.online_until <= now):
+    # A ballot that was sent in time may have waited for the lock while the others were destroyed.
+    if vote.has_boxes and (
+        vote.online_until is None or vote.online_until <= now or vote.destroyed is not None
+    ):
         raise NotOpen("ballots are cast on paper now; go to your polling place")
     if not principal.is_proven:
         raise ProofNeeded

@@ -33,6 +33,7 @@ from services.refusals import OccurredInFuture
 # A date beyond these limits is probably a typing error.
 _SHORT, _FAR = timedelta(hours=1), timedelta(days=183)
 _PRINTING = timedelta(hours=1)
+_SECOND_CHANCE = timedelta(days=2)
 MAJOR_RULES = frozenset({"CN-OWNERS.major", "CN-OWNERS.major.proxies"})
 _REPEATABLE = frozenset({"failed_quorum", "rejected", "voided"})
 
@@ -51,6 +52,8 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     online ballots, and so can be entered again.
 
     `is_round` is true in the election of a whole committee, and `shares_roll` in its later rounds.
+
+    `online_ends_at` is set until the online ballots have been compared with `min_online_ballots`.
     """
 
     by: str
@@ -100,11 +103,24 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     with_boxes: bool = False
     online_until: datetime | None = None
     polls_open_at: datetime | None = None
+    min_online_ballots: int = 0
+    online_ends_at: datetime | None = None
+    second_chance_until: datetime | None = None
 
 
 def is_opening_due(facts: GuardInput) -> bool:
     """The announced opening time has come."""
     return facts.opens_at is not None and facts.opens_at <= facts.now
+
+
+def is_online_end_due(facts: GuardInput) -> bool:
+    """Online voting beside ballot boxes has ended, and its ballots are to be destroyed if they are few."""
+    return facts.online_ends_at is not None and facts.online_ends_at <= facts.now
+
+
+def has_second_chance(facts: GuardInput) -> bool:
+    """The online ballots were destroyed, and the polls have not opened."""
+    return facts.second_chance_until is not None and facts.now < facts.second_chance_until
 
 
 def _has_closing_time_passed(facts: GuardInput) -> bool:
@@ -289,10 +305,10 @@ def require_times_in_order(facts: GuardInput) -> None:
 
 
 def check_polling_times(facts: GuardInput) -> None:
-    """A vote with ballot boxes is not extended, and its online voting ends an hour before the polls open.
+    """A vote with ballot boxes is not extended, and its online voting ends two days before the polls open.
 
-    The signing lists are printed in that hour, without those who have voted online. Only a vote with boxes
-    has polling hours, and they lie within its period. Raises: TimesNotInOrder.
+    Voters whose ballots are destroyed need that time. A notice without a minimum needs only an hour, to print
+    the lists. Only a vote with boxes has polling hours, which lie within its period. Raises: TimesNotInOrder.
     """
     opens_at, online_until, polls = facts.opens_at, facts.online_until, facts.polls_open_at
     if not facts.with_boxes and (online_until or polls):
@@ -303,14 +319,25 @@ def check_polling_times(facts: GuardInput) -> None:
         return
     if facts.extended_until is not None:
         raise TimesNotInOrder("a vote with ballot boxes cannot be extended", field="extended_until")
-    if online_until is not None and not opens_at < online_until <= polls - _PRINTING:
-        raise TimesNotInOrder(
-            "online voting has to end at least an hour before the polls open, to print the lists",
-            field="online_until",
-        )
+    if online_until is not None:
+        _check_online_end(online_until, opens_at, polls, has_minimum=facts.min_online_ballots > 0)
     if not opens_at <= polls < facts.closes_at:
         raise TimesNotInOrder(
             "the polls have to open between the start and the end of voting", field="polls_open_at"
+        )
+
+
+def _check_online_end(until: datetime, opens_at: datetime, polls: datetime, *, has_minimum: bool) -> None:
+    if until <= opens_at:
+        raise TimesNotInOrder("online voting has to end after it begins", field="online_until")
+    if has_minimum and polls - until < _SECOND_CHANCE:
+        raise TimesNotInOrder(
+            "online voting has to end at least two days before the polls open", field="online_until"
+        )
+    if polls - until < _PRINTING:
+        raise TimesNotInOrder(
+            "online voting has to end at least an hour before the polls open, to print the lists",
+            field="online_until",
         )
 
 

@@ -9,6 +9,7 @@ from functools import partial
 from chassis import lifecycle
 from chassis.lifecycle import LifeCycle, Trigger
 from contracts.governance.events import (
+    OnlineBallotsDestroyed,
     ResolutionCertified,
     RollRequested,
     VoteAnnounced,
@@ -64,6 +65,7 @@ class Step(StrEnum):
     GIVE_NOTICE = "give_notice"  # 公告
     CORRECT_NOTICE = "correct_notice"  # 更正公告
     OPEN = "open"  # 开始投票
+    END_ONLINE = "end_online"  # 结束线上投票
     EXTEND = "extend"  # 延长投票
     CLOSE = "close"  # 结束投票
     BEGIN_COUNT = "begin_count"  # 开始计票
@@ -159,10 +161,11 @@ TABLE: tuple[Row, ...] = (
     # The vote 投票
     command(State.ROLL_FROZEN, Step.NAME_CANDIDATES, State.ROLL_FROZEN, _COMMITTEE,
             guard=(election_guards.require_election,)),
-    # The list of mandates is complete when the vote opens.
+    # The list of mandates is complete when the vote opens, except for those whose ballots are destroyed.
     *list[Row](command(state, Step.GIVE_MANDATE, state, _COMMITTEE | _CLERK,
                        guard=(election_guards.require_candidates_named,))
                for state in (State.ROLL_FROZEN, State.NOTICED)),
+    command(State.OPEN, Step.GIVE_MANDATE, State.OPEN, _COMMITTEE | _CLERK, when=guards.has_second_chance),
     *list[Row](command(state, Step.REVOKE_MANDATE, state, _COMMITTEE | _CLERK | _RESIDENT,
                        guard=(election_guards.require_mandate_unused,))
                for state in (State.ROLL_FROZEN, State.NOTICED, State.OPEN, State.EXTENDED)),
@@ -186,6 +189,8 @@ TABLE: tuple[Row, ...] = (
                    roll_guards.require_roll_shown_long_enough),
             limit="notice days and roll days of the rule", emits=VoteNoticeCorrected),
     timer(State.NOTICED, Step.OPEN, State.OPEN, _SYSTEM, when=guards.is_opening_due),
+    timer(State.OPEN, Step.END_ONLINE, State.OPEN, _SYSTEM, when=guards.is_online_end_due,
+          emits=OnlineBallotsDestroyed),
     timer(State.OPEN, Step.EXTEND, State.EXTENDED, _SYSTEM, when=guards.is_extension_due),
     timer(State.OPEN, Step.CLOSE, State.CLOSED, _SYSTEM, when=guards.is_closing_due),
     timer(State.EXTENDED, Step.CLOSE, State.CLOSED, _SYSTEM, when=guards.is_closing_due),

@@ -67,6 +67,8 @@ vote = sa.Table(
     sa.Column("post_results", JSONB, nullable=False, server_default="[]"),
     sa.Column("polls_open_at", _TIME),
     sa.Column("online_until", _TIME),
+    sa.Column("min_online_ballots", sa.Integer, nullable=False, server_default="10"),
+    sa.Column("destroyed", ARRAY(UUID)),
     # When its committee was reminded to count it.
     sa.Column("reminded_at", _TIME),
     sa.Column("version", sa.BigInteger, nullable=False),

@@ -19,7 +19,8 @@ from services.governance.roll.roll import Roll
 from services.governance.vote.ballots import BallotShuffles, list_ballots
 from services.governance.vote.counting import is_quorum_met
 from services.governance.vote.errors import UnknownVote
-from services.governance.vote.lifecycle import By, State
+from services.governance.vote.lifecycle import By, State, Step
+from services.governance.vote.online_minimum import end_online_voting
 from services.governance.vote.paper_repository import sum_unentered_papers
 from services.governance.vote.repository import Timeline, TimelineEntry, Votes
 from services.governance.vote.vote import StepOutcome, Vote, is_extension_undecided, take_timed_step
@@ -42,7 +43,7 @@ def load_for_command(command: VoteRequest[Any] | EditDraft, uow: UnitOfWork) -> 
 
 
 def advance(vote: Vote, uow: UnitOfWork) -> Vote:
-    """Open, extend and close a vote according to the announced times that have passed."""
+    """Take the steps of a vote whose announced times have passed."""
     while True:
         enough = not is_extension_undecided(vote, uow.now) or is_quorum_met(
             vote,
@@ -53,6 +54,8 @@ def advance(vote: Vote, uow: UnitOfWork) -> Vote:
         step = take_timed_step(vote, quorum_met=enough, now=uow.now)
         if step is None:
             return vote
+        if step.row.step is Step.END_ONLINE:
+            step = step._replace(vote=end_online_voting(step.vote, uow))
         vote = step.vote
         save(step, uow, by=By.SYSTEM)
         if vote.state is State.CLOSED and vote.mode is BallotMode.SECRET:

@@ -235,6 +235,8 @@ def _build_vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
         roll_objections_until=_compute_roll_objection_deadline(vote, roll),
         doubted_subjects=list_doubted_subjects(vote, _find_topic(connection, vote)),
         participated=_count_turnout(connection, vote),
+        min_online_ballots=vote.announced_minimum,
+        destroyed_ballots=len(vote.destroyed or ()),
         options=vote.options if shown else vote.printed_options,
         post_results=vote.post_results if shown else (),
         totals=vote.totals if shown else None,

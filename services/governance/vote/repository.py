@@ -17,6 +17,7 @@ from services.governance.vote.vote import ObjectionStatus, Vote
 _DUE = sa.text(
     "SELECT id FROM vote WHERE (state = 'noticed' AND opens_at <= cell_now()) "
     "OR (state IN ('open', 'extended') AND closes_at <= cell_now()) "
+    "OR (state = 'open' AND online_until <= cell_now() AND min_online_ballots > 0 AND destroyed IS NULL) "
     "OR (automatic AND state IN ('closed', 'counting', 'preliminary')) ORDER BY id"
 )
 _RUN_OFF = sa.text(
@@ -58,7 +59,7 @@ class Votes(TableStore[UUID, Vote], table=vote, lock="UPDATE"):
 
     @staticmethod
     def list_due(connection: sa.Connection) -> list[UUID]:
-        """Return the votes that are due to open or close, or that are counted automatically."""
+        """Return the votes that are due for a timed step, or that are counted automatically."""
         return list(connection.scalars(_DUE))
 
 

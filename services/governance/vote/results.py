@@ -20,6 +20,7 @@ from services.governance.vote.counting import plan_run_off_ballot
 from services.governance.vote.lifecycle import FINAL, By, State, Step, transition
 from services.governance.vote.vote import (
     MAX_TEXT_LENGTH,
+    MIN_ONLINE_BALLOTS,
     MIN_TEXT_LENGTH,
     ObjectionStatus,
     StepOutcome,
@@ -44,6 +45,7 @@ _UNANNOUNCED: dict[str, object] = {
     "extended_until": None,
     "polls_open_at": None,
     "online_until": None,
+    "min_online_ballots": MIN_ONLINE_BALLOTS,
     "candidates": (),
 }
 

@@ -36,8 +36,10 @@ from services.wording import fit_text
 
 MIN_TEXT_LENGTH, MAX_TITLE_LENGTH, MAX_TEXT_LENGTH = 2, 200, 5_000
 YES, NO, ABSTAIN = "yes", "no", "abstain"
+# Whoever watches every box being counted can subtract them from the result, and so add up the online ballots.
+MIN_ONLINE_BALLOTS = 10
 # An extension comes before the end; a vote that nobody opened in time is opened first.
-_TIMED = (Step.OPEN, Step.EXTEND, Step.CLOSE)
+_TIMED = (Step.OPEN, Step.END_ONLINE, Step.EXTEND, Step.CLOSE)
 
 
 class Presiding(msgspec.Struct, frozen=True):
@@ -78,6 +80,9 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     A round of a committee's election is led by the members in `presiding`. The round's `slate` has the
     candidates with their posts, and after the count the write-ins too. `representatives` are the round's
     electors if the election is by representatives, and likewise those of a recall.
+
+    If fewer than `min_online_ballots` are cast online beside boxes, they are destroyed; it is 0 if the notice
+    is older than that rule. `destroyed` holds their entitlements, and is None until online voting has ended.
     """
 
     id: UUID
@@ -133,6 +138,8 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     post_results: tuple[PostResult, ...] = ()
     polls_open_at: datetime | None = None
     online_until: datetime | None = None
+    min_online_ballots: int = MIN_ONLINE_BALLOTS
+    destroyed: tuple[UUID, ...] | None = None
     version: int = 1
 
     @property
@@ -144,6 +151,16 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     def has_boxes(self) -> bool:
         """Whether the notice has announced ballot boxes."""
         return self.polls_open_at is not None
+
+    @property
+    def announced_minimum(self) -> int:
+        """The number of online ballots that the notice requires beside the boxes; 0 if it requires none."""
+        return 0 if self.online_until is None else self.min_online_ballots
+
+    @property
+    def second_chance_until(self) -> datetime | None:
+        """Until when those whose ballots were destroyed can ask for a proxy or the mobile box."""
+        return self.polls_open_at if self.destroyed and self.state is State.OPEN else None
 
     @property
     def nominees(self) -> tuple[Nominee, ...]:
@@ -216,6 +233,9 @@ def build_guard_input(vote: Vote, *, by: str, now: datetime, **more: Any) -> Gua
         outcome=vote.outcome,
         counted_at=vote.counted_at,
         published_at=vote.published_at,
+        min_online_ballots=vote.min_online_ballots,
+        online_ends_at=vote.online_until if vote.announced_minimum and vote.destroyed is None else None,
+        second_chance_until=vote.second_chance_until,
         is_round=vote.election_id is not None,
         shares_roll=vote.roll_id is not None and not vote.rolls and vote.election_id is not None,
     )
@@ -476,7 +496,7 @@ def is_extension_undecided(vote: Vote, now: datetime) -> bool:
 
 
 def take_timed_step(vote: Vote, *, quorum_met: bool, now: datetime) -> StepOutcome | None:
-    """Open, extend or close a vote if an announced time has come; otherwise return None."""
+    """Take the step for which an announced time has come, or return None."""
     facts = build_guard_input(vote, by=By.SYSTEM, now=now, quorum_met=quorum_met)
     for step in _TIMED:
         row = transition(vote.state, step, facts, kind=Trigger.TIMER)

@@ -79,6 +79,7 @@ KINDS: dict[AnyTemplate, Kind] = {
     VoteTemplate.ANNOUNCED: Kind.MANDATORY,
     VoteTemplate.NOTICE_CORRECTED: Kind.MANDATORY,
     VoteTemplate.NOTICE_VOIDED: Kind.MANDATORY,
+    VoteTemplate.BALLOT_DESTROYED: Kind.MANDATORY,
     VoteTemplate.VOIDED: Kind.MANDATORY,
     VoteTemplate.ROLL_OBJECTION_UPHELD: Kind.MANDATORY,
     VoteTemplate.ROLL_OBJECTION_DISMISSED: Kind.MANDATORY,

@@ -8,6 +8,7 @@ from msgspec import UNSET
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
 from contracts.governance.events import (
+    OnlineBallotsDestroyed,
     VoteAnnounced,
     VoteNotCounted,
     VoteNoticeCorrected,
@@ -58,6 +59,11 @@ def remind_to_count(event: VoteNotCounted, uow: UnitOfWork) -> None:
     _notify(leaders, VoteTemplate.NOT_COUNTED, event, uow)
 
 
+def notify_of_destroyed_ballots(event: OnlineBallotsDestroyed, uow: UnitOfWork) -> None:
+    """Tell those whose online ballots were destroyed to vote again."""
+    _notify(event.persons, VoteTemplate.BALLOT_DESTROYED, event, uow)
+
+
 def notify_voters(event: VoterEvent, uow: UnitOfWork) -> None:
     """Notify everybody on the roll of a vote."""
     _notify(list_electors(uow.connection, event.roll_id), _TO_VOTERS[type(event)], event, uow)
@@ -66,7 +72,7 @@ def notify_voters(event: VoterEvent, uow: UnitOfWork) -> None:
 def _notify(
     people: Collection[UUID],
     template: VoteTemplate,
-    event: VoteObjectionAnswered | VoteNotCounted | VoterEvent,
+    event: VoteObjectionAnswered | VoteNotCounted | OnlineBallotsDestroyed | VoterEvent,
     uow: UnitOfWork,
 ) -> None:
     save_messages(
@@ -77,5 +83,6 @@ def _notify(
 EVENTS: tuple[EventRoute, ...] = (
     on(VoteObjectionAnswered, notify_objector),
     on(VoteNotCounted, remind_to_count),
+    on(OnlineBallotsDestroyed, notify_of_destroyed_ballots),
     *(on(kind, notify_voters) for kind in _TO_VOTERS),
 )

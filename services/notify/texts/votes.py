@@ -18,6 +18,7 @@ class VoteTemplate(StrEnum):
     ANNOUNCED = "vote.announced"
     NOTICE_CORRECTED = "vote.notice_corrected"
     NOTICE_VOIDED = "vote.notice_voided"
+    BALLOT_DESTROYED = "vote.ballot_destroyed"
     VOIDED = "vote.voided"
     RESULT_PUBLISHED = "vote.result_published"
 
@@ -68,6 +69,13 @@ VOTE_TEXTS: dict[VoteTemplate, Text] = {
         "The notice of the vote is void, because its roll has to be corrected. "
         "The vote will be announced again.",
         "因名册需要更正，原投票公告作废。名册编好后会重新公告。",
+    ),
+    VoteTemplate.BALLOT_DESTROYED: Text(
+        "Too few voted online, so the online ballots were destroyed unopened to keep them secret. "
+        "Please vote again, on paper. If you cannot come, ask the service centre before the polls open "
+        "for the mobile box, or for a proxy if this vote allows one.",
+        "网上投票的人太少，为了保密，网上选票已全部销毁，没有拆看。请到现场用纸质选票重新投票。"
+        "不能到场的，请在现场投票开始前找服务中心登记流动票箱；允许委托的，也可以办理委托。",
     ),
     VoteTemplate.VOIDED: Text(
         "The vote was declared void. The reason is published.",

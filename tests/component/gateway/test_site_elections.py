@@ -193,6 +193,13 @@ def test_before_the_count_a_round_shows_candidates_by_post_and_where_to_vote(cel
     assert "各票箱的票数" not in text
 
 
+@pytest.mark.parametrize(("destroyed", "said"), [(0, "线上选票不足10张的"), (3, "只有3张，已按公告全部销毁")])
+def test_a_round_says_what_becomes_of_few_online_ballots(cell, destroyed, said):
+    boxed, announced = with_boxes(cell, BOXES), ROUND | {"min_online_ballots": 10, "candidates": NAMED[:4]}
+    announced |= dict.fromkeys(("totals", "outcome", "elected"))
+    assert said in shown(boxed, **announced, destroyed_ballots=destroyed)
+
+
 def test_the_result_is_shown_by_post_and_by_box_with_recounts_and_complaints(cell):
     complaint = AnsweredObjection(
         objection_id=UUID(int=9),

@@ -61,6 +61,7 @@ COMMANDS = (
         evidence=(_PHOTO,),
         found_persons=_FOUND,
     ),
+    boxes.AssignToMobileBox(**_OF_ROUND, entitlement_id=WINNER),
     boxes.MixBoxes(**_OF_ROUND, box=3, into=1),
     boxes.RecountBox(**_OF_ROUND, box=1, reason="漏计一叠。"),
     boxes.AnnounceResult(**_OF_ROUND),
@@ -181,6 +182,7 @@ EVENTS = (
         is_back=False,
         at=AT,
     ),
+    events.OnlineBallotsDestroyed(vote_id=ROUND, persons=(WINNER,), at=AT),
     events.MandateRecorded(vote_id=ROUND, giver=WINNER, at=AT),
     events.MatterStranded(
         matter=events.NamingMatter.ELECTION, matter_id=ELECTION, heir="c02", persons=MEMBERS, at=AT

@@ -111,6 +111,7 @@ ROUTES: dict[type[Any], str] = {
     votes.CastBallot: f"{_VOTE}/ballots",
     votes.ComplainOfElection: f"{_VOTE}/complaints",
     boxes.PlanBoxes: f"{_VOTE}/boxes",
+    boxes.AssignToMobileBox: f"{_VOTE}/boxes/visits",
     boxes.EnterBoxTotals: f"{_VOTE}/boxes/totals",
     boxes.MixBoxes: f"{_VOTE}/boxes/mixing",
     boxes.RecountBox: f"{_VOTE}/boxes/recount",

@@ -51,6 +51,13 @@ def hides_online_ballots(bundle: Bundle) -> bool:
         return False
 
 
+def count_destroyed(bundle: Bundle) -> int:
+    """Return how many online ballots were destroyed as too few; 0 if the bundle does not say so properly."""
+    online = bundle.content.get("online") if has_boxes(bundle) else None
+    number = online.get("destroyed") if isinstance(online, dict) else 0
+    return max(number, 0) if type(number) is int else 0
+
+
 def add_to(totals: Object, subtotals: Sequence[Subtotal]) -> None:
     """Add the subtotals to the totals of the single ballots."""
     for each in subtotals:
@@ -74,6 +81,8 @@ def faults(bundle: Bundle) -> Iterator[Fault]:
         yield fault("box_lists", listed=listed, count=content["roll"]["count"])
     if single and any(each.online for each in subtotals):
         yield fault("online_twice")
+    if "online" in content:
+        yield from _minimum_faults(content["online"], counted=single + sum(each.online for each in subtotals))
     sizes = [size for size in (single, *(each.returned for each in subtotals)) if size]
     if len(sizes) > 1 and min(sizes) < FEWEST:
         yield fault("subtotal_small", number=min(sizes))
@@ -98,6 +107,17 @@ def _parse(given: Object) -> Subtotal:
     ):
         raise TypeError("the names or sheets of a box")
     return Subtotal(name=" + ".join(names) or "-", votes=votes, sheets=sheets, **figures)
+
+
+def _minimum_faults(online: Object, *, counted: int) -> Iterator[Fault]:
+    """Online ballots are all counted if they reach the minimum, and otherwise all destroyed."""
+    minimum, destroyed = online["minimum"], online["destroyed"]
+    if type(minimum) is not int or type(destroyed) is not int:
+        raise TypeError("online")
+    if minimum != FEWEST or not (
+        counted >= minimum and destroyed == 0 if counted else 0 <= destroyed < minimum
+    ):
+        yield fault("online_minimum", counted=counted, destroyed=destroyed)
 
 
 def _paper_faults(box: Subtotal) -> Iterator[Fault]:

@@ -80,6 +80,17 @@ TEXTS: dict[str, tuple[str, str]] = {
         "无法查找回执：为保守投票秘密，线上选票已并入票箱小计，没有逐张公布",
         "not checked: for secrecy, the online ballots were added to a subtotal and are not listed",
     ),
+    "online_destroyed": (
+        (
+            "没有计入：线上选票只有 {number} 张，已按公告在现场投票前全部销毁，没有拆看。"
+            "算数的是您的纸质选票；如果没有接到通知或没有领到选票，请在公示期内对结果提出异议"
+        ),
+        (
+            "not counted: only {number} voted online, so their ballots were destroyed unopened before the "
+            "polls, as announced. Only your paper ballot counts; if you were not told or got no paper, "
+            "object while the result is published"
+        ),
+    ),
     # What does not hold.
     "malformed": ("内容缺失或格式不符：{where}", "missing or malformed: {where}"),
     "not_signed": ("签名与内容不符", "the signature does not match the content"),
@@ -160,6 +171,13 @@ TEXTS: dict[str, tuple[str, str]] = {
     "online_twice": (
         "线上选票既逐张列出，又并入了小计",
         "online ballots are both listed and added to a subtotal",
+    ),
+    "online_minimum": (
+        "线上选票计入 {counted} 张、销毁 {destroyed} 张；满10张应全部计入，不足10张应全部销毁",
+        (
+            "{counted} online ballots were counted and {destroyed} destroyed; "
+            "ten or more must all count, and fewer must all be destroyed"
+        ),
     ),
     "subtotal_small": (
         "有一项小计只有 {number} 张，不足10张的应当合并后公布",

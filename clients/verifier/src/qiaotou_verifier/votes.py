@@ -80,7 +80,10 @@ def verify_vote(bundle: Bundle, asked: Asked | None = None) -> VoteReport:
     if asked.receipts and bundle.ballots is None:
         lines += [Line("receipt", State.NOT_DONE, [fault("ballots_not_public")]) for _ in asked.receipts]
     elif boxes.hides_online_ballots(bundle):
-        lines += [_check_hidden_receipt(kept) for kept in asked.receipts]
+        lines += [_check_unlisted_receipt(kept, fault("online_in_subtotal")) for kept in asked.receipts]
+    elif not bundle.ballots and (destroyed := boxes.count_destroyed(bundle)):
+        why = fault("online_destroyed", number=destroyed)
+        lines += [_check_unlisted_receipt(kept, why) for kept in asked.receipts]
     elif asked.receipts:
         known = _ballots_by_receipt(bundle)
         lines += [_check_receipt(kept, known) for kept in asked.receipts]
@@ -139,10 +142,10 @@ def _receipt_faults(kept: Kept) -> Iterator[Fault]:
         yield fault("receipt_swapped", receipt=receipt, found=found)
 
 
-def _check_hidden_receipt(kept: Kept) -> Line:
+def _check_unlisted_receipt(kept: Kept, why: Fault) -> Line:
     if found := list(_receipt_faults(kept)):
         return Line("receipt", State.FAILS, found)
-    return Line("receipt", State.NOT_DONE, [fault("online_in_subtotal")])
+    return Line("receipt", State.NOT_DONE, [why])
 
 
 def _check_receipt(kept: Kept, known: dict[str, Object]) -> Line:

@@ -22,6 +22,7 @@ from services.governance.vote.bundle.format import (
     BundleContent,
     CandidateName,
     Object,
+    OnlineMinimum,
     PostCandidate,
     Question,
     compute_digest,
@@ -105,8 +106,10 @@ def add_boxes(
         add_sheets(content.tally, vote, polling.sheets),
         [each for each in parts if each.boxes],
     )
+    online = OnlineMinimum(minimum=vote.announced_minimum, destroyed=len(vote.destroyed or ()))
     return replace(
         content,
+        online=online if online.minimum else None,
         ballots=() if any(each.online for each in of_boxes) else content.ballots,
         tally=counted,
         participated=counted.all.heads,

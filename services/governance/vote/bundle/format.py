@@ -69,6 +69,13 @@ class BoxTotals(msgspec.Struct, frozen=True, kw_only=True):
     sheets: tuple[str, ...]
 
 
+class OnlineMinimum(msgspec.Struct, frozen=True, kw_only=True):
+    """The number of online ballots that the notice required, and how many were destroyed as too few."""
+
+    minimum: int
+    destroyed: int
+
+
 class Roll(msgspec.Struct, frozen=True, kw_only=True):
     """The frozen roll with its ordered leaves (see `contracts.roll`); area in 0.01 m2, root in hex."""
 
@@ -109,6 +116,7 @@ class BundleContent(msgspec.Struct, frozen=True, kw_only=True):
     corrections: tuple[VoteCorrection, ...] = ()
     posts: tuple[PostResult, ...] = ()
     boxes: tuple[BoxTotals, ...] = ()
+    online: OnlineMinimum | None = None
 
 
 def build_bundle(content: BundleContent, *, district: str, key: str, sign: Sign) -> Object:
@@ -201,6 +209,7 @@ def _add_boxes_and_posts(head: Object, content: BundleContent) -> Object:
         | {"posts": [{"post": each.post.value, "seats": each.seats} for each in content.posts]},
         "boxes": msgspec.to_builtins(content.boxes),
         "posts": {each.post.value: msgspec.to_builtins(each.elected) for each in content.posts},
+        **({} if content.online is None else {"online": msgspec.to_builtins(content.online)}),
     }
 
 

@@ -32,7 +32,8 @@ def closed(database):
 
 def test_each_elector_is_on_one_list_and_whoever_voted_online_is_on_none(database):
     election.prepare(database, online=True)
-    for number in (5, 60, 95):
+    online = (5, *range(20, 27), 60, 95)
+    for number in online:
         assert electing.cast(database, number, "c01", "c05", vote=FIRST)["standing"] == "counted"
     with pytest.raises(TooEarly):
         signing_list(database, 1)
@@ -41,12 +42,12 @@ def test_each_elector_is_on_one_list_and_whoever_voted_online_is_on_none(databas
 
     lists = [signing_list(database, box).entitlements for box in (1, 2, 3)]
     assert sorted(each for one in lists for each in one) == [
-        entitlement(n) for n in range(100) if n not in (5, 60, 95)
+        entitlement(n) for n in range(100) if n not in online
     ]
     assert (
         [len(each) for each in lists]
         == [each.listed for each in election.boxes_of(database).items]
-        == [49, 37, 11]
+        == [42, 37, 11]
     )
     own = [
         vote_queries.list_entitlements(database, elector(n), ListEntitlements(vote_id=FIRST)).box
@@ -176,22 +177,24 @@ def test_an_ordinary_secret_vote_is_counted_by_boxes_too(database):
     voting.freeze(database, count=100, automatic=True)
     election.plan(database, VOTE, by=COMMITTEE)
     election.open_vote(database, VOTE, days=10, online=True, by=COMMITTEE)
-    for number in range(3):
+    for number in range(10):
         voting.cast(database, number, "no")
-    election.close(database)
+    election.close(database, online=True)
     for box, yes in ((1, 30), (2, 20), (3, 9)):
         settle(database, box, yes + 2, {"yes": yes, "no": 1, "abstain": 1}, vote=VOTE, by=COMMITTEE)
     lead(database, boxes.AnnounceResult, VOTE, by=COMMITTEE)
-    assert voting.view(database).totals.options == {"yes": 59, "no": 6, "abstain": 3}
+    assert voting.view(database).totals.options == {"yes": 59, "no": 13, "abstain": 3}
     assert [(each.boxes, each.online) for each in election.boxes_of(database, VOTE).subtotals] == [
         ((1,), 0),
         ((2,), 0),
-        ((3,), 3),
+        ((3,), 0),
+        ((), 10),
     ]
 
 
 def test_on_the_eve_of_the_polls_no_building_changes_its_box(database):
     election.prepare(database, online=True)
+    voting.pass_time(database, 30 * HOUR)
     without_places = tuple(
         boxes.PlannedBox(name=each.name, kind=each.kind) for each in election.boxes_of(database).items
     )

@@ -16,6 +16,7 @@ from services.governance.vote.bundle import queries, timers
 from tests.support import committee_election as election
 from tests.support import electing
 from tests.support.committee_election import FIRST, lead, settle
+from tests.support.migrations import run_again
 
 
 def verified(database):
@@ -27,16 +28,29 @@ def verified(database):
     return content
 
 
-@pytest.mark.parametrize(("online", "listed"), [(0, 0), (3, 0), (10, 10)])
-def test_online_ballots_are_listed_only_if_there_are_ten(database, online, listed):
+@pytest.mark.parametrize(("online", "listed"), [(0, 0), (9, 0), (10, 10)])
+def test_online_ballots_count_only_if_there_are_ten(database, online, listed):
     election.prepare(database, online=True)
     for number in range(online):
         electing.cast(database, number, "c01", "c05", vote=FIRST)
-    election.close(database)
+    election.close(database, online=True)
     election.count_with_a_tie(database)
     content = verified(database)
-    assert (content["format"], content["participated"]) == ("qiaotou-vote/2", 80 + online)
+    assert (content["format"], content["participated"]) == ("qiaotou-vote/2", 80 + listed)
     assert len(content["ballots"]) == listed
+    assert content["online"] == {"minimum": 10, "destroyed": online - listed}
+
+
+def test_few_online_ballots_count_if_their_notice_is_older_than_the_minimum(database):
+    election.prepare(database, online=True)
+    run_again(database, "services.governance.migrations.versions.0060_online_minimum")
+    for number in range(3):
+        electing.cast(database, number, "c01", "c05", vote=FIRST)
+    election.close(database, online=True)
+    election.count_with_a_tie(database)
+    content = verified(database)
+    assert (content["participated"], content["ballots"], "online" in content) == (83, [], False)
+    assert electing.seen(database, FIRST).min_online_ballots == 0
 
 
 def test_a_recount_that_finds_another_write_in_is_a_correction_like_any_other(database):

@@ -113,6 +113,11 @@ def test_everybody_on_the_roll_is_told_once_though_they_hold_two_votes(database:
     assert told(database, ELSEWHERE) == []
 
 
+def test_whoever_lost_an_online_ballot_is_told(database: Database) -> None:
+    hear(database, governance.OnlineBallotsDestroyed(vote_id=VOTE, persons=(REPORTER,), at=AT))
+    assert (told(database, REPORTER), told(database, MEMBER)) == (["vote.ballot_destroyed"], [])
+
+
 def test_a_large_roll_is_told_with_few_statements(database: Database) -> None:
     hear(database, a_chunk(1, *((uuid4(),) for _ in range(5_000))), source="registry")
     with noted_statements() as statements:

@@ -11,7 +11,14 @@ from qiaotou_verifier.texts import say
 from qiaotou_verifier.votes import Asked, Kept, Line, State, verify_vote
 
 from tests.support.ballots import Object, signed_again
-from tests.support.box_bundles import BOX_CHANGES, SMALL_PARTS, a_committee, a_question, all_in_favour
+from tests.support.box_bundles import (
+    BOX_CHANGES,
+    SMALL_PARTS,
+    a_committee,
+    a_question,
+    all_in_favour,
+    with_minimum,
+)
 from tests.support.counted_boxes import a_counted_bundle
 from tests.support.tampering import A_HASH, a_secret_bundle
 
@@ -68,6 +75,14 @@ def test_a_receipt_is_not_checked_where_the_online_ballots_are_in_a_subtotal() -
     line = receipt_line(content, Kept(A_HASH))
     assert (line.state, line.texts[0].name) == (State.NOT_DONE, "online_in_subtotal")
     assert receipt_line(content, Kept("ab")).state is State.FAILS
+
+
+def test_the_receipt_of_a_destroyed_ballot_is_explained() -> None:
+    lines = [receipt_line(with_minimum(a_question(all_in_favour(13)), n), Kept(A_HASH)) for n in (3, 0)]
+    assert [(each.state, each.texts[0].name) for each in lines] == [
+        (State.NOT_DONE, "online_destroyed"),
+        (State.FAILS, "receipt_missing"),
+    ]
 
 
 def test_a_receipt_is_looked_up_where_no_subtotal_has_online_ballots() -> None:

@@ -1,6 +1,7 @@
 from itertools import product
 
 import pytest
+from msgspec.structs import replace
 
 from chassis.lifecycle import Trigger
 from chassis.refusal import Forbidden, IllegalTransition
@@ -18,6 +19,7 @@ from services.governance.vote.lifecycle import (
     roles_of,
     transition,
 )
+from tests.unit.governance.a_vote import DAY
 from tests.unit.governance.builders import NOW
 
 ALLOWED = {(row.source, row.kind, row.step) for row in TABLE}
@@ -88,10 +90,10 @@ def test_a_ballot_is_taken_from_the_notice_to_the_end_and_the_clock_decides_betw
 
 @pytest.mark.parametrize("row", [row for row in TABLE if row.kind is Trigger.COMMAND])
 def test_a_row_is_for_its_roles_alone(row: Row) -> None:
-    is_round = row.when is election_guards.is_round
+    facts = replace(FACTS, is_round=row.when is election_guards.is_round, second_chance_until=NOW + DAY)
     for by in set(By) - row.roles:
         with pytest.raises(Forbidden):
-            transition(row.source, row.step, GuardInput(by=by, now=NOW, today=NOW.date(), is_round=is_round))
+            transition(row.source, row.step, replace(facts, by=by))
 
 
 def test_only_the_centre_stops_a_vote_that_has_opened() -> None:

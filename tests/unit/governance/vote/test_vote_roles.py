@@ -26,7 +26,7 @@ from services.governance.election.naming import name_candidates, withdraw_candid
 from services.governance.roll.repository import Entries, Rolls
 from services.governance.rule.rules import get_rule
 from services.governance.topic.wording import SubjectMatch
-from services.governance.vote import counting, election_guards, results
+from services.governance.vote import counting, election_guards, guards, results
 from services.governance.vote import drafting as drafts
 from services.governance.vote import vote as decisions
 from services.governance.vote.ballot import Ballot
@@ -144,7 +144,9 @@ MOVES: dict[Step, Move] = {
     Step.NAME_CANDIDATES: lambda vote, who: name_candidates(
         vote, NameCandidates(**IT), who, electors=(), holders=(), election=None, now=NOW
     ),
-    Step.GIVE_MANDATE: lambda vote, who: give_mandate(vote, MANDATE, who, existing=(), electors=(), now=NOW),
+    Step.GIVE_MANDATE: lambda vote, who: give_mandate(
+        vote, MANDATE, who, existing=(), electors=(), late_givers=[MANDATE.giver], now=NOW
+    ),
     Step.REVOKE_MANDATE: lambda vote, who: revoke_mandate(
         vote, RevokeMandate(**IT, giver=GIVEN.giver), who, existing=[GIVEN], used=False, now=NOW
     ),
@@ -162,6 +164,7 @@ MOVES: dict[Step, Move] = {
         now=NOW,
     ),
     Step.OPEN: timed,
+    Step.END_ONLINE: timed,
     Step.EXTEND: timed,
     Step.CLOSE: timed,
     Step.BEGIN_COUNT: lambda vote, who: counting.begin_count(vote, who, now=NOW),
@@ -192,11 +195,15 @@ OPENED = (
     State.PUBLISHED,
 )
 PASSED = Outcome(valid=True, passed=True, decided_by="", inequalities=())
+BY_CONDITION: dict[Any, dict[str, Any]] = {
+    guards.is_online_end_due: {"online_until": NOW},
+    guards.has_second_chance: {"destroyed": (an_id("entitlement"),), "polls_open_at": NOW + DAY},
+}
 
 
 def before(row: Any) -> Vote:
     """The vote to which this row applies, and no other row of the same step."""
-    changes: dict[str, Any] = {}
+    changes = dict(BY_CONDITION.get(row.when, {}))
     if row.target in (State.PRELIMINARY, State.CERTIFIED):
         changes["outcome"] = PASSED
     if row.target is State.EXTENDED:

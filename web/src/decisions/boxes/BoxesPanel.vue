@@ -3,9 +3,11 @@ import { computed, ref, watch } from 'vue'
 import type { VoteView } from '../../api/types'
 import { formatDateTime } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
+import { hasSecondChance } from '../vote/secondChance'
 import Announcement from './Announcement.vue'
 import BoxCard from './BoxCard.vue'
 import { isUnopened, useCountDesk } from './countDesk'
+import MobileBoxRequest from './MobileBoxRequest.vue'
 import BoxPlan from './plan/BoxPlan.vue'
 import BallotPaper from './prints/BallotPaper.vue'
 import ResultReport from './prints/ResultReport.vue'
@@ -63,6 +65,7 @@ async function onPlanned(): Promise<void> {
     />
     <template v-else>
       <p v-if="advice">{{ advice }}</p>
+      <MobileBoxRequest v-if="desk.may_print && hasSecondChance(vote)" :vote="vote" @done="onChanged" />
       <Announcement v-if="desk.preview && !vote.outcome" :vote="vote" :preview="desk.preview" @done="onChanged" />
       <ul v-if="hasBoxes">
         <BoxCard

@@ -25,6 +25,11 @@ const zh = {
   addPlaces: '添加网格、小区或楼栋',
   addElector: '添加需要上门的选民',
   namedEarlier: (count: number): string => `此前已列入${count}人。要移除某人，请先搜索并选中，再点其姓名。`,
+  secondChance: (n: number, hasProxies: boolean): string =>
+    `网上选票只有${n}张，已全部销毁，并已通知本人改投纸质选票。不能到场的，请在现场投票开始前为其${hasProxies ? '登记委托，或' : ''}安排流动票箱。`,
+  findToVisit: '安排流动票箱：查找网上选票被销毁的人',
+  reallyVisit: (name: string): string => `把${name}改列到流动票箱的名册？`,
+  willBeVisited: (name: string): string => `已为${name}安排流动票箱。`,
   reprintLists: '调整后，已打印的签到名册全部作废，须重新打印。',
 
   posts: { director: '主任', deputy: '副主任', member: '委员' },
@@ -191,6 +196,11 @@ const en: typeof zh = {
   addPlaces: 'Add a grid, estate or building',
   addElector: 'Add an elector to visit',
   namedEarlier: count => `Added earlier: ${count}. To remove somebody, find and pick them, then click their name.`,
+  secondChance: (n, hasProxies) =>
+    `Only ${n} voted online. Their ballots were destroyed, and they were told to vote on paper. Until the polls open, offer ${hasProxies ? 'a proxy or ' : ''}the mobile box to those who cannot come.`,
+  findToVisit: 'To send the mobile box, find whose online ballot was destroyed',
+  reallyVisit: name => `Move ${name} to the list of the mobile box?`,
+  willBeVisited: name => `The mobile box will visit ${name}.`,
   reprintLists: 'After a change, destroy all printed signing lists and print them again.',
 
   posts: { director: 'Director', deputy: 'Deputy director', member: 'Member' },

@@ -20,7 +20,8 @@ const props = defineProps<{ vote: VoteView; earliest?: string | null | undefined
 const emit = defineEmits<{ done: [] }>()
 
 const HOURS = { open: '08:00', close: '17:00', onlineEnd: '20:00' }
-const ONLINE_DAYS = 3
+/** How many days before the polls online voting begins and ends. Its last evening leaves two full days. */
+const DAYS_AHEAD = { onlineFrom: 5, onlineUntil: 3 }
 const isCorrection = props.vote.state === 'noticed'
 const hasMandates = props.vote.subject !== 'question' && props.vote.roll_kind !== 'representatives'
 const toInput = (at?: string | null): string | null => (at ? toLocalMinute(at) : null)
@@ -47,12 +48,24 @@ function firstMorning(day = localDay()): string {
   const mornings = [day, earliestDay, addDays(earliestDay, 1)].map(each => `${each}T${HOURS.open}`)
   return mornings.find(morning => morning > earliestMinute.value)!
 }
-// An election's roll is dated on election day.
-const pollsOpen = withDefault(values, 'pollsOpen', () => firstMorning(props.vote.roll?.as_of))
+
+/** Return the day of the roll, which in an election is election day, unless that leaves no time to vote online. */
+function proposePolls(): string {
+  const usual = firstMorning(props.vote.roll?.as_of)
+  const daysLater = (days: number): string => firstMorning(addDays(firstMorning().slice(0, 10), days))
+  return values.isOnline && usual < daysLater(DAYS_AHEAD.onlineUntil) ? daysLater(DAYS_AHEAD.onlineFrom) : usual
+}
+const pollsOpen = withDefault(values, 'pollsOpen', proposePolls)
 const pollingDay = computed(() => (pollsOpen.value || firstMorning()).slice(0, 10))
 const pollsClose = withDefault(values, 'pollsClose', () => `${pollingDay.value}T${HOURS.close}`)
-const onlineFrom = withDefault(values, 'onlineFrom', () => firstMorning(addDays(pollingDay.value, -ONLINE_DAYS)))
-const onlineUntil = withDefault(values, 'onlineUntil', () => `${addDays(pollingDay.value, -1)}T${HOURS.onlineEnd}`)
+const onlineFrom = withDefault(values, 'onlineFrom', () =>
+  firstMorning(addDays(pollingDay.value, -DAYS_AHEAD.onlineFrom)),
+)
+const onlineUntil = withDefault(
+  values,
+  'onlineUntil',
+  () => `${addDays(pollingDay.value, -DAYS_AHEAD.onlineUntil)}T${HOURS.onlineEnd}`,
+)
 
 function buildTimes() {
   const closes_at = toTimestamp(pollsClose.value)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { subtotalsOf, type Subtotal } from './bundle'
+import { countDestroyed, subtotalsOf, type Subtotal } from './bundle'
 import { optionGroups } from './options'
 import type { Recount } from './verify'
 import { t } from './words'
@@ -41,5 +41,6 @@ const nameOf = ({ names, online }: Subtotal): string =>
       </table>
     </details>
     <p v-if="head.ballots_count" class="soft">{{ t.singleBallots(head.ballots_count.toLocaleString()) }}</p>
+    <p v-else-if="countDestroyed(head)" class="soft">{{ t.destroyedBallots(countDestroyed(head)) }}</p>
   </section>
 </template>

@@ -69,6 +69,8 @@ export interface Bundle {
   outcome: Outcome | ElectionOutcome
   posts?: Record<string, ElectionOutcome>
   boxes?: Subtotal[]
+  /** The number of online ballots that the notice required beside boxes, and how many were destroyed as too few. */
+  online?: { minimum: number; destroyed: number }
   corrections?: JsonObject[]
   /** The public key that verifies `signature`. */
   key: string
@@ -143,6 +145,12 @@ export const hasBoxes = (bundle: Bundle): boolean =>
   isSecondFormat(bundle) && !(Array.isArray(bundle.boxes) && !bundle.boxes.length)
 
 export const subtotalsOf = (bundle: Bundle): Subtotal[] => (isSecondFormat(bundle) ? bundle.boxes! : [])
+
+/** Return how many online ballots were destroyed as too few; 0 if the bundle does not say so properly. */
+export function countDestroyed(bundle: Bundle): number {
+  const number = hasBoxes(bundle) ? bundle.online?.destroyed : 0
+  return typeof number === 'number' ? Math.max(number, 0) : 0
+}
 
 export interface Post {
   post: string

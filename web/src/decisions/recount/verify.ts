@@ -1,5 +1,14 @@
 /** Recounts a vote from its bundle, by docs/reference/bundle.md and docs/reference/decision-rules.md. */
-import { toBundle, FIELDS, signedHead, findInvalidField, hasBoxes, type Bundle, type Field } from './bundle'
+import {
+  countDestroyed,
+  toBundle,
+  FIELDS,
+  signedHead,
+  findInvalidField,
+  hasBoxes,
+  type Bundle,
+  type Field,
+} from './bundle'
 import { checkBoxes, sumOver, withSubtotals } from './checks/boxes'
 import type { CheckName, Failure, Finding, KnownValues } from './checks/check'
 import { checkPosts, checkQuestion, checkRule, checkVote } from './checks/head'
@@ -121,6 +130,8 @@ function checkKnownValues(bundle: Bundle, digest: string, known: KnownValues, re
     )
     if (finding.why === 'notCounted' && hidesOnlineBallots(bundle))
       return { check: 'receipt', state: 'skipped', why: 'inSubtotal', what: [] }
+    if (finding.why === 'notCounted' && !bundle.ballots?.length && countDestroyed(bundle))
+      return { check: 'receipt', state: 'skipped', why: 'destroyed', what: [] }
     return finding.state === 'agrees' ? { ...finding, what: choiceForReceipt(ballotsByReceipt, given) } : finding
   }
   return [

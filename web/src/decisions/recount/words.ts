@@ -82,6 +82,7 @@ const zh = {
   boxPapers: (box: string, papers: string): string => `${box}：${papers}张`,
   onlineBallots: (n: number): string => `线上选票${n}张`,
   singleBallots: (n: string): string => `另有线上选票${n}张，已逐张核对。`,
+  destroyedBallots: (n: number): string => `线上选票只有${n}张，已按公告在现场投票前全部销毁，没有拆看。`,
   figures: { listed: '名册人数', issued: '发出', returned: '收回', invalid: '废票', blank: '空白票' },
   option: '选项',
   heads: '公布的票数',
@@ -127,6 +128,8 @@ const zh = {
     openVote: '记名选票不公开，请向居委会查询',
     sumsNotPapers: '没有核对。文件里只有各票箱的合计数；选票数得对不对，要看现场监票和签字的计票单',
     inSubtotal: '没有核对。为保守投票秘密，线上选票已并入票箱小计，没有逐张公布',
+    destroyed:
+      '没有计入。线上选票太少，已按公告全部销毁，没有拆看。算数的是您的纸质选票；如果没有接到通知或没有领到选票，请在公示期内对结果提出异议',
   } as Record<string, string>,
   ballotsByBox: '线上选票和各票箱收回的选票加起来，等于参加人数',
   tallyByBox: '各票箱的票数加上线上选票，和公布的一样',
@@ -172,6 +175,8 @@ const zh = {
     boxTooFew: (box, votes, valid) => `${box}：得票合计${votes}票，少于有效票${valid}张`,
     boxLists: (listed, all) => `各票箱的名册加上线上投票的共${listed}份，总名册却是${all}份`,
     onlineTwice: () => '线上选票既逐张列出，又并入了小计',
+    onlineMinimum: (counted, destroyed) =>
+      `线上选票计入${counted}张、销毁${destroyed}张；满10张应全部计入，不足10张应全部销毁`,
     smallSubtotal: what => `有一项小计只有${what}张，不足10张的应当合并后公布`,
     postOutcome: post => `${POSTS_ZH[post!] ?? post}的结果和按规则得出的不同`,
     total: (name, found, stated) => `${ANSWERS_ZH[name!] ?? name}：数出${found}，公布${stated}`,
@@ -265,6 +270,8 @@ const en: typeof zh = {
   boxPapers: (box, papers) => `${box}: ${papers} returned`,
   onlineBallots: n => `${n} online`,
   singleBallots: n => `Online ballots, checked one by one: ${n}`,
+  destroyedBallots: n =>
+    `Only ${n} voted online, so their ballots were destroyed unopened before the polls, as announced.`,
   figures: { listed: 'On the list', issued: 'Issued', returned: 'Returned', invalid: 'Invalid', blank: 'Blank' },
   option: 'Option',
   heads: 'Published votes',
@@ -311,6 +318,8 @@ const en: typeof zh = {
     sumsNotPapers:
       'Not checked. The file has only the sums of each box; the scrutineers and their signed sheets vouch for the papers',
     inSubtotal: 'Not checked. To keep the vote secret, the online ballots were added to a subtotal and are not listed',
+    destroyed:
+      'Not counted. Too few voted online, so their ballots were destroyed unopened, as announced. Only your paper ballot counts; if you were not told or got no paper, object while the result is published',
   },
   ballotsByBox: 'The online ballots and the papers returned add up to the turnout',
   tallyByBox: 'The boxes and the online ballots add up to the published totals',
@@ -356,6 +365,8 @@ const en: typeof zh = {
     boxTooFew: (box, votes, valid) => `${box}: only ${votes} votes on ${valid} valid papers`,
     boxLists: (listed, all) => `The boxes’ lists and the online voters make ${listed}, but the roll has ${all}`,
     onlineTwice: () => 'Online ballots are both listed and added to a subtotal',
+    onlineMinimum: (counted, destroyed) =>
+      `${counted} online ballots were counted and ${destroyed} destroyed; ten or more must all count, and fewer must all be destroyed`,
     smallSubtotal: what => `A subtotal has only ${what} ballots; fewer than ten must be added to another`,
     postOutcome: post => `${POSTS_EN[post!] ?? post}: the rule gives another outcome`,
     total: (name, found, stated) => `${ANSWERS_EN[name!] ?? name}: counted ${found}, published ${stated}`,

@@ -7,9 +7,11 @@ import { fetchBundle } from '../recount/download'
  * - `doubtful`: the ballot is there, but something else does not add up.
  * - `missing`: the ballot is not there.
  * - `inSubtotal`: the online ballots were added to a subtotal for secrecy, so none can be looked up.
+ * - `destroyed`: too few voted online, so no online ballot was counted.
  * - `unknown`: there is no bundle yet, no network, or this device cannot count it.
  */
-export type ReceiptStatus = 'counted' | 'countedWithBoxes' | 'doubtful' | 'missing' | 'inSubtotal' | 'unknown'
+export type ReceiptStatus =
+  'counted' | 'countedWithBoxes' | 'doubtful' | 'missing' | 'inSubtotal' | 'destroyed' | 'unknown'
 
 /** Recount a vote on this device, and look for a receipt among its ballots. */
 export async function verifyReceipt(voteId: string, receipt: string): Promise<ReceiptStatus> {
@@ -20,7 +22,7 @@ export async function verifyReceipt(voteId: string, receipt: string): Promise<Re
   if (result?.kind !== 'counted') return 'unknown'
   const { findings } = result.recount
   const receiptFinding = findings.find(finding => finding.check === 'receipt')
-  if (receiptFinding?.why === 'inSubtotal') return 'inSubtotal'
+  if (receiptFinding?.why === 'inSubtotal' || receiptFinding?.why === 'destroyed') return receiptFinding.why
   if (receiptFinding?.state !== 'agrees') return receiptFinding?.state === 'differs' ? 'missing' : 'unknown'
   if (findings.some(({ state }) => state === 'differs')) return 'doubtful'
   return findings.some(({ check }) => check === 'boxes') ? 'countedWithBoxes' : 'counted'

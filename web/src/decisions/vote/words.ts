@@ -61,12 +61,13 @@ const zh = {
   choice: '您的选择',
   upTo: (n: number): string => `最多选${n}人`,
   options: { yes: '同意', no: '不同意', abstain: '弃权' } as Record<string, string>,
-  fewOnline: '网上投票的人很少时，旁观计票的人可能推算出这几张票。介意的，请到现场投票。',
   writeInOnPaper: '想选名单以外的人，请不要在手机上投票，到现场在纸质选票上另选他人。',
   yourPollingPlace: (name: string): string => `您的投票地点：${name}`,
   yourMobileBox: (name: string): string => `工作人员会带票箱上门：${name}`,
   paperOnly: '这次只用纸质选票。',
   onlineEnded: '网上投票已经结束，请用纸质选票投票。',
+  askAtWindow: (hasProxies: boolean): string =>
+    `在网上投过票、又不能到场的，请在现场投票开始前找服务中心${hasProxies ? '办理委托，或' : ''}登记流动票箱上门。`,
   notBoth: '在手机上投过票的，不再领取纸质选票。',
   wholeElection: '查看选举日程和进展',
   elections: '居委会选举',
@@ -87,6 +88,7 @@ const zh = {
     unsure: '这一票已经用过',
     quarantined: '和先投的选择不同',
     agreed: '已经意见一致',
+    destroyed: '这张网上选票已销毁',
   },
   meanings: {
     sending: '选票已存在手机里，有网时自动投出，只算一票。',
@@ -94,6 +96,7 @@ const zh = {
     unsure: '可能就是手机里这张，也可能是同住的人或受托人投的。结果公布以后，可以在这里核对。',
     quarantined: '意见一致以前，你们这一票不计入。',
     agreed: '对方投的那张票计入结果。',
+    destroyed: '网上投票的人太少，为了保密，它没有拆看，也不计入。只有在现场重新投的纸质选票才算数。',
   },
   receipt: '回执',
   receiptHow: '手机里只留回执，不留您的选择。选票公布以后，谁有回执，谁就能查到您选了什么，请不要发给别人。',
@@ -103,6 +106,8 @@ const zh = {
     counted: '您的选票算进去了。这台手机把整个结果重新算了一遍，完全一致。',
     countedWithBoxes: '您的选票算进去了，各票箱的数加起来也和结果一致。纸质选票只核对了合计数。',
     inSubtotal: '无法核对：为保守投票秘密，线上选票已并入票箱小计，没有逐张公布。',
+    destroyed:
+      '网上投票的人太少，这张选票已按公告销毁，没有拆看。算数的是您的纸质选票；如果没有接到通知或没有领到选票，请在公示期内对结果提出异议。',
     doubtful: '您的选票在里面，但公布的结果有对不上的地方。',
     missing: '公布的选票里没有这一张。',
     unknown: '现在没有取得公布的选票，请稍后再试。',
@@ -200,13 +205,14 @@ const en: typeof zh = {
   choice: 'Your choice',
   upTo: n => `Up to ${n}`,
   options: { yes: 'Yes', no: 'No', abstain: 'Abstain' },
-  fewOnline: 'If very few vote online, those who watch the count may work out their votes. Paper avoids that.',
   writeInOnPaper:
     'To vote for somebody who is not listed, do not vote here. Write their name on the paper ballot at the polls.',
   yourPollingPlace: name => `Your polling place is ${name}`,
   yourMobileBox: name => `A mobile box comes to you: ${name}`,
   paperOnly: 'This vote is on paper only.',
   onlineEnded: 'Online voting has ended. Please vote on paper.',
+  askAtWindow: hasProxies =>
+    `If you voted online and cannot come, ask the service centre for ${hasProxies ? 'a proxy or ' : ''}the mobile box before the polls open.`,
   notBoth: 'If you vote by phone, you get no paper ballot.',
   wholeElection: 'See the election’s timetable',
   elections: 'Election of the committee',
@@ -228,6 +234,7 @@ const en: typeof zh = {
     unsure: 'This vote has been used',
     quarantined: 'The earlier ballot says otherwise',
     agreed: 'You agree now',
+    destroyed: 'This online ballot was destroyed',
   },
   meanings: {
     sending: 'The ballot is saved on this phone and is sent once you are online. It counts once.',
@@ -236,6 +243,8 @@ const en: typeof zh = {
       'By this ballot, or by one of somebody you live with or who votes for you. Once the result is published, you can check here.',
     quarantined: 'Neither ballot counts while you disagree.',
     agreed: 'The ballot that they cast counts.',
+    destroyed:
+      'Too few voted online. To keep it secret, it was not opened and does not count. Only a new ballot, on paper, does.',
   },
   receipt: 'Receipt',
   receiptHow:
@@ -247,6 +256,8 @@ const en: typeof zh = {
     countedWithBoxes:
       'Your ballot was counted, and the boxes add up to the result. For the boxes this phone checked sums, not papers.',
     inSubtotal: 'Not checked: to keep the vote secret, the online ballots were added to a subtotal and are not listed.',
+    destroyed:
+      'Too few voted online, so this ballot was destroyed unopened, as announced. Only your paper ballot counts. If you were not told or got no paper, object while the result is published.',
     doubtful: 'Your ballot is there, but the published result does not add up.',
     missing: 'This ballot is not among the published ones.',
     unknown: 'The published ballots could not be fetched. Please try again later.',

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { VoteView } from '../../api/types'
+import { hasSecondChance } from '../../decisions/vote/secondChance'
 import { formatFullDateTime } from '../../time/format'
 import { acceptsMandates } from './mandates'
 import { t } from './words'
@@ -10,6 +11,7 @@ const props = defineProps<{ vote: VoteView }>()
 const deadline = computed(() => {
   const { opens_at, online_until } = props.vote
   if (!opens_at) return t.deadlineInNotice
+  if (hasSecondChance(props.vote)) return t.lateUntil(formatFullDateTime(props.vote.polls_open_at!))
   const start = (online_until ? t.onlineStart : t.votingStart)(formatFullDateTime(opens_at))
   return acceptsMandates(props.vote) ? t.recordBy(start) : t.closedAt(start)
 })

@@ -9,6 +9,8 @@ const zh = {
   votingStart: (at: string): string => `${at}（投票开始）`,
   recordBy: (start: string): string => `委托须在${start}前登记。`,
   closedAt: (start: string): string => `委托登记已于${start}截止。`,
+  lateUntil: (at: string): string =>
+    `网上选票被销毁的人，可在${at}（现场投票开始）前登记委托。其他人的委托登记已经截止。`,
   deadlineInNotice: '委托须在投票开始前登记，具体时间见公告。有网上投票的，以网上投票开始的时间为准。',
   notCarriedOver: '上一轮的委托不再有效，须重新办理。',
   whereToVote: '受托人须到委托人所在的投票站（票箱），在委托人那一行签名领票。',
@@ -46,6 +48,8 @@ const en: typeof zh = {
   votingStart: at => `${at}, the start of voting`,
   recordBy: start => `Mandates must be recorded before ${start}.`,
   closedAt: start => `The time for recording mandates ended on ${start}.`,
+  lateUntil: at =>
+    `Those whose online ballots were destroyed can give a mandate until the polls open on ${at}. Nobody else can.`,
   deadlineInNotice:
     'Mandates must be recorded before any voting begins, online voting included. The notice gives the time.',
   notCarriedOver: 'Mandates from the last round do not carry over, and must be given again.',

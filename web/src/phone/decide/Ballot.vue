@@ -5,6 +5,7 @@ import { Problem } from '../../api/call'
 import type { EntitlementView, VoteView } from '../../api/types'
 import { paperParts, type PaperOption, type PaperPart } from '../../decisions/boxes/paper'
 import { t as boxWords } from '../../decisions/boxes/words'
+import { t as noticeWords } from '../../decisions/notice/words'
 import VoteThresholds from '../../decisions/result/VoteThresholds.vue'
 import DoubtedSubjects from '../../decisions/vote/DoubtedSubjects.vue'
 import { t } from '../../decisions/vote/words'
@@ -112,7 +113,7 @@ function onSendError(error: unknown) {
     <p v-if="entitlement.by_mandate" class="note">{{ t.byMandate }}</p>
     <p v-if="entitlement.co_owner" class="note">{{ t.answerHow[entitlement.co_owner] }}</p>
     <p v-if="vote.posts?.length" class="note">{{ t.writeInOnPaper }}</p>
-    <p v-if="vote.online_until" class="soft">{{ t.fewOnline }}</p>
+    <p v-if="vote.min_online_ballots" class="note">{{ noticeWords.minimum(vote.min_online_ballots) }}</p>
     <FormField v-for="part in parts" v-slot="{ control }" :key="fieldName(part)" :name="fieldName(part)" label="" group>
       <legend>
         {{ part.post ? boxWords.posts[part.post] : t.choice }}

@@ -4,6 +4,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { VoteView } from '../../api/types'
 import VotingTimes from '../../decisions/notice/VotingTimes.vue'
+import { hasSecondChance } from '../../decisions/vote/secondChance'
 import { t } from '../../decisions/vote/words'
 import { takesOnlineBallots } from './myVotes'
 
@@ -13,6 +14,7 @@ const boxes = useQuery(() => url('/votes/{vote_id}/boxes', props.vote)).data
 const box = computed(() => boxes.value?.items.find(each => each.number === props.number))
 const onlineHint = computed(() => {
   if (!props.vote.online_until) return t.paperOnly
+  if (hasSecondChance(props.vote)) return t.askAtWindow(!!props.vote.rule_data?.proxies)
   return takesOnlineBallots(props.vote, props.now) ? t.notBoth : t.onlineEnded
 })
 </script>

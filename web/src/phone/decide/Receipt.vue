@@ -64,6 +64,7 @@ h2 {
 }
 [data-state='sending'] h2,
 [data-state='unsure'] h2,
+[data-state='destroyed'] h2,
 [data-state='quarantined'] h2 {
   color: var(--lantern);
 }
@@ -79,6 +80,7 @@ h2 {
   background: var(--seal-pale);
 }
 .answer.inSubtotal,
+.answer.destroyed,
 .answer.unknown {
   background: var(--sunk);
 }

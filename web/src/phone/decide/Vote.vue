@@ -61,12 +61,13 @@ const notOnRollHint = computed(() => {
 const isPaperOnly = computed(() => !!entitlementQuery?.data.value?.phone_unconfirmed)
 const needsIdentityProof = computed(() => !!account.value?.shared_phone || isPaperOnly.value)
 const hasStoredBallot = (entitlement: string): boolean =>
-  !!storedBallots.value?.some(each => each.entitlement === entitlement)
+  !vote.value?.destroyed_ballots && !!storedBallots.value?.some(each => each.entitlement === entitlement)
 const findEntitlement = (entitlementId: string) =>
   entitlements.value.find(each => each.entitlement_id === entitlementId)
 const isContested = (ballot: StoredBallot) => findEntitlement(ballot.entitlement)?.co_owner === 'disagrees'
-/** Update a stored ballot's state: a co-owner may have contested or accepted it since. */
+/** Update a stored ballot's state: it may have been destroyed since, or contested or accepted by a co-owner. */
 function withCurrentState(ballot: StoredBallot): StoredBallot {
+  if (vote.value?.destroyed_ballots) return { ...ballot, state: 'destroyed' }
   if (isContested(ballot)) return { ...ballot, state: 'quarantined' }
   return ballot.state === 'quarantined' && entitlementQuery?.data.value ? { ...ballot, state: 'counted' } : ballot
 }

@@ -26,8 +26,11 @@ export interface StoredBallot {
   receipt: string
   /** The content of the ballot; null once the server has answered. */
   leaf: BallotLeaf | null
-  /** `unsure`: the entitlement was used, but only the published bundle can show whether by this ballot. */
-  state: 'sending' | 'unsure' | Standing
+  /**
+   * `unsure`: the entitlement was used, but only the published bundle can show whether by this ballot.
+   * `destroyed` is never stored: it follows from the vote.
+   */
+  state: 'sending' | 'unsure' | 'destroyed' | Standing
 }
 
 const storageKey = ({ vote, entitlement }: Pick<StoredBallot, 'vote' | 'entitlement'>): string =>

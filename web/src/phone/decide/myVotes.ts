@@ -19,7 +19,8 @@ export const formatDeadline = ({ closes_at }: VoteSummary): string =>
 
 /** Return whether the user has an unused entitlement, or a disagreement with a co-owner to settle. */
 async function needsBallot(vote: VoteSummary): Promise<boolean> {
-  const castIds = (await loadBallots()).map(ballot => ballot.entitlement)
+  // The server knows about every other ballot, and whether it still stands.
+  const castIds = (await loadBallots()).filter(({ state }) => state === 'sending').map(ballot => ballot.entitlement)
   const entitlements = await api.get(url('/votes/{vote_id}/entitlements', vote)).catch(() => null)
   return !!entitlements?.items.some(
     ({ entitlement_id, participated, co_owner }) =>

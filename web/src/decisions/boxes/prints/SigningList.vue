@@ -32,7 +32,7 @@ async function load(): Promise<void> {
       <h1>{{ t.listOf(vote.title) }}</h1>
       <p>
         <strong v-if="vote.roll_kind === 'households'">{{ t.onePerHousehold }}</strong>
-        {{ t.howToSign }} {{ vote.online_until ? t.onlineVotersLeftOut : '' }}
+        {{ t.howToSign }} {{ vote.online_until && !vote.destroyed_ballots ? t.onlineVotersLeftOut : '' }}
       </p>
       <p v-if="hasMarks">{{ departureWords.marksHow }}</p>
       <!-- At the end of a long list, they could stand alone on a page. -->

@@ -1,5 +1,5 @@
 /** Checks of the subtotals of ballot boxes. A bundle has their sums, and none of their papers. */
-import { postsOf, subtotalsOf, type Bundle, type Subtotal } from '../bundle'
+import { countDestroyed, postsOf, subtotalsOf, type Bundle, type Subtotal } from '../bundle'
 import type { Failure } from './check'
 
 const FEWEST_PAPERS = 10
@@ -20,10 +20,20 @@ export function checkBoxes(bundle: Bundle): Failure {
   const listed = ballots_count + sumOver(bundle, box => box.listed)
   if (listed !== roll.count) return ['boxLists', listed, roll.count]
   if (ballots_count && subtotals.some(box => box.online)) return ['onlineTwice']
+  const counted = ballots_count + sumOver(bundle, box => box.online)
+  if (!keepsMinimum(bundle, counted)) return ['onlineMinimum', counted, countDestroyed(bundle)]
   // A part that stands alone is the result itself, and an empty one reveals nobody's choice.
   const parts = [ballots_count, ...subtotals.map(box => box.returned)].filter(Boolean)
   const smallest = Math.min(...parts)
   return parts.length > 1 && smallest < FEWEST_PAPERS ? ['smallSubtotal', smallest] : undefined
+}
+
+/** Online ballots are all counted if they reach the minimum, and otherwise all destroyed. */
+function keepsMinimum({ online }: Bundle, counted: number): boolean {
+  if (online === undefined) return true
+  const { minimum, destroyed } = { ...online }
+  if (minimum !== FEWEST_PAPERS || typeof destroyed !== 'number') return false
+  return counted ? counted >= minimum && destroyed === 0 : destroyed >= 0 && destroyed < minimum
 }
 
 const nameOf = ({ names }: Subtotal): string => names.join(' + ') || '–'

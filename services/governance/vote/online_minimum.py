@@ -1,0 +1,33 @@
+"""Destroys the online ballots of a vote with boxes if they are too few to stay secret."""
+
+from uuid import UUID
+
+from msgspec.structs import replace
+from sqlalchemy import Connection
+
+from chassis.data.unit_of_work import UnitOfWork
+from contracts.governance.events import OnlineBallotsDestroyed
+from services.governance.vote.ballots import BallotDestructions
+from services.governance.vote.box_repository import list_electors, list_voted_online
+from services.governance.vote.mandate_repository import MandateStore
+from services.governance.vote.vote import Vote
+
+
+def end_online_voting(vote: Vote, uow: UnitOfWork) -> Vote:
+    """Destroy too few online ballots, and tell their electors and proxies. The caller saves the vote."""
+    online = list_voted_online(uow.connection, vote.id)
+    if not 0 < len(online) < vote.announced_minimum:
+        return replace(vote, destroyed=())
+    assert vote.roll_id is not None, "a vote is announced with its roll"
+    uow.store(BallotDestructions).append(vote.id)
+    electors = {*list_electors(uow.connection, vote.roll_id, online)}
+    holders = {each.holder for each in uow.store(MandateStore).get(vote.id) or () if each.giver in electors}
+    event = OnlineBallotsDestroyed(vote_id=vote.id, persons=tuple(sorted(electors | holders)), at=uow.now)
+    uow.outbox.event(event, subject=f"destroyed:{vote.id}", sequence=1, ordering_key=str(vote.id))
+    return replace(vote, destroyed=tuple(sorted(online)))
+
+
+def list_struck_off(connection: Connection, vote: Vote) -> frozenset[UUID]:
+    """Return the entitlements that the signing lists leave out, even if the timer is late."""
+    online = list_voted_online(connection, vote.id)
+    return online if len(online) >= vote.announced_minimum else frozenset()
