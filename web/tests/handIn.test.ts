@@ -20,6 +20,6 @@ test.each(['', '1-1-102'])('a registered envelope leaves only what was typed mea
   page.querySelector<HTMLButtonElement>('li button')!.click()
   if (typed) await typeInto(field, typed)
   answer!(json({}))
-  await says('已登记')
+  await says('已登记：1-1-101 王某')
   expect(field.value).toBe(typed)
 })

@@ -9,10 +9,7 @@ import { waitFor } from './waiting'
 
 vi.mock('../src/decisions/roll/rollSearch', () => ({
   searchRoll: async (_: object, name: string) => ({ items: [{ id: name, name, electors: '王某' }], hasMore: false }),
-}))
-vi.mock('../src/desk/decisions/papers/envelopes', async original => ({
-  ...(await original<object>()),
-  loadEnvelopes: async (_: string, ids: string[]) => ids.map(id => ({ id, name: `${id}室` })),
+  loadNamedRows: async (_: object, ids: string[]) => ids.map(id => ({ id, name: `${id}室`, electors: '王某' })),
 }))
 
 const VOTE = { vote_id: 'v', roll: { roll_id: 'r' } }
@@ -44,7 +41,7 @@ test('an envelope whose voter has voted is named, and the others go with the sam
   const { received } = fakeServer(() => answers.shift()!)
   for (const address of ['101', '102', '103']) await add(page, address)
   submit(page.querySelector('ol + form input')!, '流动票箱晚到')
-  await says('102已经投过票')
+  await says('102 王某已经投过票')
   within(page).findButton('去掉 102')!.click()
   await says('补登2个信封')
   page.querySelector<HTMLInputElement>('ol + form input')!.form!.dispatchEvent(new Event('submit'))

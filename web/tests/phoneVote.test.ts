@@ -5,6 +5,7 @@ import voteView from '../../tests/support/answers/governance.vote_view.json'
 import { refreshAll } from '../src/api/query'
 import Vote from '../src/phone/decide/Vote.vue'
 import { navigate } from '../src/router/router'
+import { loadBallots } from '../src/phone/decide/ballots'
 import { openAs } from './pages'
 import { refusal } from './server'
 
@@ -21,6 +22,7 @@ function showVote(changes: object, items: object[] = [{ entitlement_id: 'e' }]) 
   const answers: Record<string, object> = {
     [path]: { ...voteView, vote_id, state: 'open', totals: null, outcome: null, ...changes },
     [`${path}/entitlements`]: { items, box: 'polls_open_at' in changes ? 1 : null },
+    [`${path}/ballots`]: { standing: 'counted' },
     [`${path}/boxes`]: { items: [{ number: 1, name: '社区活动室', kind: 'polling_place' }] },
   }
   const shown = openAs('resident', Vote, {}, answers)
@@ -30,7 +32,7 @@ function showVote(changes: object, items: object[] = [{ entitlement_id: 'e' }]) 
     await shown.press('下一步')
     await shown.press('投出')
   }
-  return { ...shown, cast, vote: answers[path]! }
+  return { ...shown, cast, vote_id, vote: answers[path]! }
 }
 
 test.each([
@@ -67,6 +69,71 @@ test('an owner who was contradicted chooses again until both agree', async () =>
   Object.assign(entitlement, { co_owner: null })
   await cast('不同意', { standing: 'agreed' })
   await says('已经意见一致')
+})
+
+const mandateOf = (name: string, flat: string) => ({
+  entitlement_id: flat,
+  by_mandate: true,
+  area_hundredths_m2: 8506,
+  owner: { names: [name], addresses: [{ zh: `1号楼${flat}`, en: flat }] } as object | null,
+})
+const twoMandates = () => [mandateOf('何卫东', '501'), mandateOf('林美玲', '502')]
+
+test('a proxy chooses a ballot, which names its owner up to the receipt', async () => {
+  const { page, tick, press, says, find, posts, vote_id } = showVote({ mode: 'open' }, twoMandates())
+  await says('代何卫东投的票1号楼501 · 85.06 m²')
+  await tick('同意')
+  await press('先投另一张票')
+  await find('form', '代林美玲投的票1号楼502')
+  expect(page.querySelector(':checked')).toBeNull()
+  await tick('不同意')
+  await press('下一步')
+  expect((await find('section', '您选的是')).textContent).toContain('代林美玲投的票1号楼502')
+  await press('投出')
+  await posts([`/votes/${vote_id}/ballots`, { entitlement_id: '502', choice: ['no'] }])
+  await find('[data-state]', '代林美玲投的票1号楼502')
+  expect(page.textContent).not.toContain('何卫东')
+})
+
+test('a secret ballot’s owner is never stored, nor shown beside its receipt’s code', async () => {
+  const items = twoMandates()
+  const { page, cast, find, vote_id } = showVote({ mode: 'secret' }, items)
+  await cast('同意', { standing: 'counted' })
+  await find('[data-state=counted]', '何卫东')
+  const stored = await loadBallots(vote_id)
+  expect(JSON.stringify(stored)).not.toMatch(/何卫东|1号楼|yes/)
+  expect(page.textContent).not.toContain(stored[0]!.receipt)
+  for (const each of items) each.owner = null
+  refreshAll()
+  await find('code', stored[0]!.receipt)
+})
+
+test('a proxy gets no ballot until the register has said whose it is', async () => {
+  const mandate = mandateOf('何卫东', '501')
+  const items = [{ ...mandate, owner: null as object | null }]
+  const { page, says } = showVote({}, items)
+  await says('暂时查不到这张票是谁的')
+  expect(page.querySelector('[name=choice]')).toBeNull()
+  items[0] = mandate
+  refreshAll()
+  await says('代何卫东投的票')
+})
+
+test('an owner sees what her proxy cast for one flat while the other is unused, and contradicts it', async () => {
+  const own = (flat: string) => ({ entitlement_id: flat, owner: { names: [], addresses: [{ zh: flat }] } })
+  const used = { ...own('502'), participated: true, co_owner: 'voted', proxy_choice: ['no'] }
+  const { find, press, cast, posts, vote_id } = showVote({ mode: 'open' }, [own('501'), used])
+  await find('.card', '您自己的票502受托人替您投的是：不同意')
+  await press('我的意见不同')
+  await cast('同意', { standing: 'quarantined' })
+  await posts([`/votes/${vote_id}/ballots`, { entitlement_id: '502', choice: ['yes'] }])
+})
+
+test('an owner still sees what her proxy cast when voting has ended', async () => {
+  const used = { entitlement_id: 'e', participated: true, co_owner: 'voted', proxy_choice: ['no'] }
+  const { says, findButton } = showVote({ mode: 'open', state: 'closed' }, [used])
+  await says('受托人替您投的是：不同意')
+  expect(findButton('我的意见不同')).toBeUndefined()
 })
 
 const election = {

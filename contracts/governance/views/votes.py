@@ -19,6 +19,7 @@ from contracts.governance.views.elections import (
     RunOff,
 )
 from contracts.governance.views.rules import DecisionRule, Outcome, Subject
+from contracts.registry.views.electors import EntitlementOwner
 from contracts.vocabulary import RollKind
 
 
@@ -312,9 +313,13 @@ class VotePage(msgspec.Struct, frozen=True, kw_only=True):
 class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
     """An entitlement that the caller can use. `participated` says whether any elector has used it already.
 
-    `by_mandate` says whether the entitlement belongs to an absent elector. If `co_owner` is set, you can
-    still vote. `read_as` is what the clerks have read from its paper ballot in an open vote; it is empty if
-    that ballot is invalid.
+    `by_mandate` says whether the entitlement belongs to absent electors, the `givers`. If `co_owner` is set,
+    you can still vote. In an open vote, `proxy_choice` is what your proxy has cast online, and `read_as` is
+    what the clerks have read from a paper ballot; it is empty if that ballot is invalid.
+
+    `owner` is given to a proxy, and to anybody with several entitlements. It is missing while the register
+    does not answer, for a caller who has yet to prove their identity, and in a secret vote that is not
+    running.
     """
 
     entitlement_id: UUID
@@ -323,6 +328,9 @@ class EntitlementView(msgspec.Struct, frozen=True, kw_only=True):
     by_mandate: bool
     co_owner: CoOwner | None = None
     read_as: tuple[str, ...] | None = None
+    proxy_choice: tuple[str, ...] | None = None
+    givers: tuple[UUID, ...] = ()
+    owner: EntitlementOwner | None = None
 
 
 class Entitlements(msgspec.Struct, frozen=True, kw_only=True):

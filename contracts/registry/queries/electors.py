@@ -1,4 +1,4 @@
-"""Queries about electors, for a community's staff and its election committee."""
+"""Queries about electors, for a community's staff, its election committee and proxies."""
 
 from typing import Annotated, ClassVar
 from uuid import UUID
@@ -9,6 +9,7 @@ from contracts.changes import Departure
 from contracts.limits import Code, described, limited
 from contracts.registry.queries.base import RegistryQuery, RegistryWritingQuery
 from contracts.registry.views.electors import (
+    EntitlementOwner,
     FoundElectors,
     Housemates,
     MemberInvitation,
@@ -60,6 +61,18 @@ class FindEntitlementsAt(RegistryQuery[tuple[tuple[UUID, ...], ...]]):
     method: ClassVar[str] = "find_entitlements_at"
     roll_id: UUID
     groups: tuple[tuple[str, ...], ...]
+
+
+class NameEntitlements(RegistryWritingQuery[dict[UUID, EntitlementOwner]]):
+    """Whose the caller's entitlements are. Access is logged once per giver and day.
+
+    `givers` has those whose mandates the caller holds, by entitlement, and nobody for the caller's own. Only
+    governance knows them, so no route may take them from a request.
+    """
+
+    method: ClassVar[str] = "name_entitlements"
+    roll_id: UUID
+    givers: dict[UUID, tuple[UUID, ...]]
 
 
 class RevealSigningList(RegistryWritingQuery[SigningList]):

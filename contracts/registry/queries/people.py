@@ -179,6 +179,9 @@ class RevealRoll(RegistryWritingQuery[RollEntryPage]):
 
     method: ClassVar[str] = "reveal_roll"
     roll_id: UUID
+    entitlements: Annotated[
+        tuple[UUID, ...], limited(maxItems=100), described("Return these entries instead of a page.")
+    ] = ()
     place: _Place | None = None
     cursor: Cursor | None = None
     limit: PageSize = 20

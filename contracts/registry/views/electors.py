@@ -7,6 +7,7 @@ from uuid import UUID
 import msgspec
 
 from contracts.changes import Departure
+from contracts.vocabulary import Name
 
 
 class PublishedPerson(msgspec.Struct, frozen=True, kw_only=True):
@@ -56,6 +57,13 @@ class FoundElectors(msgspec.Struct, frozen=True, kw_only=True):
 
     items: tuple[FoundElector, ...]
     more: bool = False
+
+
+class EntitlementOwner(msgspec.Struct, frozen=True, kw_only=True):
+    """Whose an entitlement is: its flats, and the `names` of those who gave the caller a mandate for it."""
+
+    names: tuple[str, ...]
+    addresses: tuple[Name, ...]
 
 
 class SigningLine(msgspec.Struct, frozen=True, kw_only=True):

@@ -5,12 +5,20 @@ from contracts.governance.queries import ListEntitlements, ListObjections
 from contracts.vocabulary import Role
 from gateway.auth.access import RESIDENT, only
 from gateway.routes.common import WORDS
+from gateway.routes.governance.owners import add_owners
 from gateway.routes.governance.votes import LEADERS_OR_DISTRICT, STEP, VOTE
 from gateway.routing.routes import Routes
 
 routes = Routes("ballots", "Taking part in a vote.")
 
-routes.query(f"{VOTE}/entitlements", ListEntitlements, RESIDENT, public_api=True, problems=("not_found",))
+routes.query(
+    f"{VOTE}/entitlements",
+    ListEntitlements,
+    RESIDENT,
+    public_api=True,
+    finish=add_owners,
+    problems=("not_found",),
+)
 routes.command(
     f"{VOTE}/ballots",
     votes.CastBallot,

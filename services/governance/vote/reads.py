@@ -62,12 +62,17 @@ _OBJECTED = sa.text(
 _ENTITLEMENTS = sa.text("""
 SELECT e.entitlement_id, e.area_hundredths_m2, p.vote_id IS NOT NULL AS participated,
        NOT e.electors @> ARRAY[CAST(:account AS uuid)] AS by_mandate,
+       ARRAY(SELECT giver FROM mandate WHERE vote_id = :vote_id AND holder = :account
+             AND giver = ANY(e.electors) AND :account <> ALL(e.electors) ORDER BY giver) AS givers,
        CASE WHEN o.ballots = 2 AND o.own THEN 'disagrees'
             WHEN o.ballots = 1 AND NOT o.own AND e.electors @> ARRAY[CAST(:account AS uuid)]
                  AND (e.electors @> ARRAY[o.first] OR v.roll_kind = 'owners' AND p.channel = 'online')
             THEN 'voted' END AS co_owner,
        (SELECT b.choice FROM open_ballot b WHERE p.channel <> 'online'
-        AND (b.vote_id, b.entitlement_id) = (v.id, e.entitlement_id) LIMIT 1) AS read_as
+        AND (b.vote_id, b.entitlement_id) = (v.id, e.entitlement_id) LIMIT 1) AS read_as,
+       (SELECT b.choice FROM open_ballot b WHERE p.channel = 'online'
+        AND (b.vote_id, b.entitlement_id) = (v.id, e.entitlement_id)
+        AND :account = ANY(e.electors) AND b.cast_by <> ALL(e.electors) LIMIT 1) AS proxy_choice
 FROM vote v
 JOIN roll_entry e ON e.roll_id = v.roll_id AND e.electors && (ARRAY[CAST(:account AS uuid)]
     || ARRAY(SELECT giver FROM mandate WHERE vote_id = :vote_id AND holder = :account AND giver NOT IN (
@@ -77,7 +82,7 @@ CROSS JOIN LATERAL (
     SELECT count(*) AS ballots, bool_or(cast_by = :account) AS own, (array_agg(cast_by))[1] AS first
     FROM open_ballot WHERE v.mode = 'open' AND vote_id = v.id AND entitlement_id = e.entitlement_id
 ) AS o
-WHERE v.id = :vote_id ORDER BY e.entitlement_id
+WHERE v.id = :vote_id ORDER BY by_mandate, e.entitlement_id
 """)
 
 
@@ -165,7 +170,7 @@ def list_objections(
 
 
 def list_entitlements(connection: Connection, vote_id: UUID, *, of: UUID) -> tuple[EntitlementView, ...]:
-    """Return the entitlements that an account may use in a vote."""
+    """Return the entitlements that an account may use in a vote, its own first."""
     params = {"vote_id": vote_id, "account": of}
     return tuple(fetch_values(connection, EntitlementView, _ENTITLEMENTS, params))
 

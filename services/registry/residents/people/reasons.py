@@ -31,6 +31,7 @@ _STOCK = (
     "选举中记录或公布姓名 naming somebody in an election",
     "选举中核对近亲属回避 checking for close relatives in an election",
     "投票签到名册 the signing list of a ballot box",
+    "受托代为投票 voting as a proxy",
     "居民变动 an update to the register",
     "变更户主 a new head of household",
     "撤销误确认的变动 a mistaken update was undone",

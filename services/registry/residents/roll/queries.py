@@ -103,7 +103,10 @@ def reveal_roll(database: Database, context: Context, query: RevealRoll) -> Roll
     with database.writing(context) as uow:
         connection, caller = uow.connection, principal.subject
         _require_full_names(connection, principal, find_roll_community(connection, query.roll_id))
-        found, cursor = _load_page(connection, query, elector=None)
+        if query.entitlements:
+            found, cursor = repository.find_entries(connection, query.roll_id, query.entitlements), None
+        else:
+            found, cursor = _load_page(connection, query, elector=None)
         names, addresses = (
             repository.load_names(connection, found),
             repository.load_addresses(connection, found),

@@ -10,12 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import ARRAY, TIMESTAMP
 
-from chassis.data.sql import (
-    array_of,
-    equals_any,
-    inline,
-    is_one_of,
-)
+from chassis.data.sql import array_of, equals_any, inline, is_one_of
 from chassis.data.table_store import TableJournal, TableStore
 from contracts.vocabulary import Name
 from services.registry.places.organisation import models as organisation
@@ -207,6 +202,17 @@ def list_entries(connection: Connection, roll_id: UUID) -> list[StoredRollEntry]
     thousands of ids or places takes seconds.
     """
     return RollEntries.read(connection, "WHERE roll_id = %(id)s ORDER BY entitlement_id", {"id": roll_id})
+
+
+def find_entries(
+    connection: Connection, roll_id: UUID, entitlements: Iterable[UUID]
+) -> list[StoredRollEntry]:
+    """Return a few entries of a roll by their ids."""
+    entry = listings.c
+    query = RollEntries.select().where(
+        entry.roll_id == roll_id, equals_any(entry.entitlement_id, entitlements)
+    )
+    return RollEntries.fetch(connection, query)
 
 
 def list_places_within(connection: Connection, places: list[str]) -> set[str]:

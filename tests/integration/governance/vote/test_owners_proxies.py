@@ -116,6 +116,7 @@ def test_a_proxy_who_is_quicker_does_not_bind_an_owner_who_disagrees(
     assert own(database, 0).items[0].co_owner == "voted"
     assert [cast(database, each, "no")["standing"] for each in range(3)] == [*["quarantined"] * 2, "counted"]
     assert [by_tenant(database, 1, "no"), by_tenant(database, 2)] == ["agreed", "participated"]
+    assert [own(database, each).items[0].proxy_choice for each in range(3)] == [("yes",), None, None]
     assert verified(publish(database), tmp_path).holds
     totals = view(database).totals
     assert totals is not None

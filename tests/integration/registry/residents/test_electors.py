@@ -12,6 +12,7 @@ from contracts.changes import Departure
 from contracts.registry.queries.electors import (
     DescribeElectors,
     FindEntitlementsAt,
+    NameEntitlements,
     RevealSigningList,
     SearchElectors,
 )
@@ -25,6 +26,7 @@ from services.registry.residents.roll.elector_queries import (
     reveal_signing_list,
     search_electors,
 )
+from services.registry.residents.roll.owners import name_entitlements
 from services.registry.residents.roll.queries import list_roll_changes, list_roll_entries, reveal_roll
 from tests.integration.registry.electing import DISTRICT, Election, by, resident
 from tests.integration.registry.residents.test_rolls import (
@@ -146,6 +148,23 @@ def test_a_households_line_marks_only_who_is_gone_and_names_the_proxy_from_the_r
     (line,) = reveal_signing_list(estate, by(CLERK), query).items
     assert dict(zip(line.names, line.departures or (), strict=True)) == {"赵德明": "died", "孙桂芳": None}
     assert line.proxy == "赵小军"
+
+
+def test_a_proxy_is_told_only_of_givers_and_only_with_a_proven_identity(estate: Database) -> None:
+    giver, _ = (settle(estate, HOME, name=name)[0] for name in ("赵德明", "孙桂芳"))
+    holder, stranger = settle(estate, NEXT_DOOR, OTHER_GRID)
+    roll_id = ask(estate, RollKind.HOUSEHOLDS)
+    entries = entries_of(answered(estate, roll_id))
+    entry_of = {person: each.entitlement_id for each in entries for person in each.electors}
+    givers = {entry_of[giver]: (giver,), entry_of[holder]: (), entry_of[stranger]: ()}
+    query = NameEntitlements(roll_id=roll_id, givers=givers)
+    owners = name_entitlements(estate, by(resident(holder)), query)
+    assert {key: each.names for key, each in owners.items()} == {
+        entry_of[giver]: ("赵德明",),
+        entry_of[holder]: (),
+    }
+    with pytest.raises(Forbidden):
+        name_entitlements(estate, by(resident(holder, **SHARED_PHONE)), query)
 
 
 def test_a_group_of_places_has_the_entitlements_within_any_of_them_once(estate: Database) -> None:

@@ -32,6 +32,11 @@ const toRow = ({ entitlement_id, addresses = [], places, electors, organisations
   electors: [...electors, ...organisations].join('、'),
 })
 
+function sortByFlat(rows: RollRow[]): RollRow[] {
+  const collator = new Intl.Collator('zh', { numeric: true })
+  return rows.sort((a, b) => collator.compare(a.name, b.name) || collator.compare(a.id, b.id))
+}
+
 /** Reload the places if a home's building is unknown: an import may have added it since they were cached. */
 async function ensureBuildingsLoaded(homes: string[]): Promise<void> {
   if (!homes.every(findBuilding)) await reloadReferenceData()
@@ -46,12 +51,16 @@ export const maySearch = (vote: Vote): boolean =>
 /** Those who post the roll of an election or a recall see it unmasked. */
 const showsFullNames = (vote: Vote): boolean => vote.subject !== 'question' && maySearch(vote)
 
-async function loadEntries(vote: Vote, place: string | null): Promise<RollEntryView[]> {
+async function loadEntries(
+  vote: Vote,
+  place: string | null,
+  withFullNames = showsFullNames(vote),
+): Promise<RollEntryView[]> {
   const entries: RollEntryView[] = []
   let cursor: string | null = null
   do {
     const query = { place, limit: PAGE_SIZE }
-    const page: RollEntryPage = await (showsFullNames(vote)
+    const page: RollEntryPage = await (withFullNames
       ? api.post(url('/rolls/{roll_id}/names', vote.roll!), { ...query, cursor })
       : api.get(url('/rolls/{roll_id}/entries', vote.roll!, { ...query, cursor })))
     entries.push(...page.items)
@@ -67,9 +76,17 @@ export async function loadBuildingRoll(vote: Vote, building: string): Promise<Ro
 
 /** Return a whole roll, in the order of its flats. */
 export async function loadWholeRoll(vote: Vote): Promise<RollRow[]> {
-  const all = (await loadEntries(vote, null)).map(toRow)
-  const collator = new Intl.Collator('zh', { numeric: true })
-  return all.sort((a, b) => collator.compare(a.name, b.name))
+  return sortByFlat((await loadEntries(vote, null)).map(toRow))
+}
+
+/** Return some entries of a roll with full names, in the order of their flats. The access is logged. */
+export async function loadNamedRows(vote: Vote, ids: readonly string[]): Promise<RollRow[]> {
+  const rows: RollRow[] = []
+  for (let start = 0; start < ids.length; start += PAGE_SIZE) {
+    const entitlements = ids.slice(start, start + PAGE_SIZE)
+    rows.push(...(await api.post(url('/rolls/{roll_id}/names', vote.roll!), { entitlements })).items.map(toRow))
+  }
+  return sortByFlat(rows)
 }
 
 /** Return whether a building or home lies in a community or grid. If that was dissolved, use the user's community. */
@@ -93,7 +110,11 @@ async function searchElectors(vote: Vote, q: string): Promise<RollMatches> {
 }
 
 /** Search by part of an address or name. The query is personal data, so it is sent in the body. */
-export async function searchRoll(vote: Vote, text: string): Promise<RollMatches> {
+export async function searchRoll(
+  vote: Vote,
+  text: string,
+  { withFullNames = showsFullNames(vote) } = {},
+): Promise<RollMatches> {
   if (vote.election_id) return searchElectors(vote, text)
   const isName = text.length > 1 && !FLAT_NUMBER.test(text)
   const [homes, people] = await Promise.all([
@@ -107,7 +128,7 @@ export async function searchRoll(vote: Vote, text: string): Promise<RollMatches>
       ...(people?.items ?? []).flatMap(({ household }) => household ?? []),
     ]),
   ]
-  const pages = await Promise.all(codes.slice(0, MAX_HOMES).map(home => loadEntries(vote, home)))
+  const pages = await Promise.all(codes.slice(0, MAX_HOMES).map(home => loadEntries(vote, home, withFullNames)))
   const rowsById = new Map(pages.flat().map(each => [each.entitlement_id, toRow(each)]))
   const nameScore = ({ electors }: RollRow): number => Number(electors.includes(text))
   // Rows with a matching name come first: the top row gets the focus, and must not be a housemate's.

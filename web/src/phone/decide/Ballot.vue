@@ -14,6 +14,7 @@ import { useForm, FieldErrors } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import { formatDateTime, formatRelative } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
+import BallotOwner from './BallotOwner.vue'
 import { castBallot, BallotStorageError } from './ballots'
 
 /** The ballot, in two steps: choose, then confirm and cast. */
@@ -69,6 +70,7 @@ function onSendError(error: unknown) {
 <template>
   <section v-if="isConfirming">
     <h1 ref="heading" tabindex="-1">{{ t.youChoose }}</h1>
+    <BallotOwner :entitlement="entitlement" />
     <div class="paper">
       <p>{{ vote.title }}</p>
       <template v-for="part in parts" :key="fieldName(part)">
@@ -110,7 +112,8 @@ function onSendError(error: unknown) {
         </dd>
       </div>
     </dl>
-    <p v-if="entitlement.by_mandate" class="note">{{ t.byMandate }}</p>
+    <BallotOwner :entitlement="entitlement" />
+    <p v-if="entitlement.by_mandate">{{ t.byMandate }}</p>
     <p v-if="entitlement.co_owner" class="note">{{ t.answerHow[entitlement.co_owner] }}</p>
     <p v-if="vote.posts?.length" class="note">{{ t.writeInOnPaper }}</p>
     <p v-if="vote.min_online_ballots" class="note">{{ noticeWords.minimum(vote.min_online_ballots) }}</p>

@@ -1,15 +1,27 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
+import type { EntitlementView } from '../../api/types'
 import type { ReceiptStatus } from '../../decisions/vote/check'
 import { t } from '../../decisions/vote/words'
+import BallotOwner from './BallotOwner.vue'
 import type { StoredBallot } from './ballots'
 
 /** Shows the state and receipt of a ballot cast on this device, and checks that it was counted. */
-const props = defineProps<{ ballot: StoredBallot; published: boolean; contested?: boolean }>()
+const props = defineProps<{
+  ballot: StoredBallot
+  entitlement: EntitlementView | undefined
+  secret: boolean
+  published: boolean
+  contested?: boolean
+}>()
 defineEmits<{ agree: [] }>()
 /** A voter who agreed with a co-owner has no ballot of their own to check. */
 const isCheckable = computed(() => props.published && props.ballot.state !== 'agreed')
+/** The code leads to the choice, so that of a secret ballot never stands beside its owner's name. */
+const showsCode = computed(
+  () => !['sending', 'agreed'].includes(props.ballot.state) && !(props.secret && props.entitlement?.owner),
+)
 const checkResult = ref<ReceiptStatus | null>(null)
 const checking = useAction()
 
@@ -25,6 +37,7 @@ async function verify() {
 
 <template>
   <section class="card" :data-state="ballot.state">
+    <BallotOwner :entitlement="entitlement" />
     <h2>{{ t.standings[ballot.state] }}</h2>
     <p v-if="!isCheckable">{{ t.meanings[ballot.state] }}</p>
     <button v-if="contested" type="button" class="button main" @click="$emit('agree')">{{ t.agree }}</button>
@@ -49,7 +62,7 @@ async function verify() {
         {{ t.check }}
       </button>
     </div>
-    <details v-if="ballot.state !== 'sending' && ballot.state !== 'agreed'">
+    <details v-if="showsCode">
       <summary>{{ t.receipt }}</summary>
       <p class="soft">{{ t.receiptHow }}</p>
       <code>{{ ballot.receipt }}</code>

@@ -25,6 +25,7 @@ import { takesOnlineBallots } from './myVotes'
 import Objection from './Objection.vue'
 import PollingPlace from './PollingPlace.vue'
 import Receipt from './Receipt.vue'
+import UsedBallot from './UsedBallot.vue'
 
 // One vote: the ballot while it is open, then the receipt and the result.
 
@@ -76,16 +77,37 @@ const ownBox = computed(() => {
   const isAhead = isRunning.value || vote.value?.state === 'noticed'
   return isAhead && unusedEntitlement.value ? entitlementQuery?.data.value?.box : undefined
 })
-const usedByCoOwner = computed(() =>
-  entitlements.value.find(each => each.co_owner === 'voted' && !hasStoredBallot(each.entitlement_id)),
+/** Unnamed receipts are in the order of their codes, or their places would tell whose they were. */
+const receipts = computed(() => {
+  const sortKey = ({ entitlement, receipt }: StoredBallot): string =>
+    findEntitlement(entitlement)?.owner ? entitlement : receipt
+  return [...(storedBallots.value ?? [])].sort((a, b) => sortKey(a).localeCompare(sortKey(b)))
+})
+const usedElsewhere = computed(() =>
+  entitlements.value.filter(
+    ({ entitlement_id, participated, read_as, proxy_choice }) =>
+      !!(read_as ?? proxy_choice) || (isRunning.value && participated && !hasStoredBallot(entitlement_id)),
+  ),
 )
+const isUsedByCoOwner = computed(() => usedElsewhere.value.some(each => each.co_owner === 'voted'))
+const canVote = computed(() => isOpen.value && !needsIdentityProof.value)
 /** The entitlement on which the user is responding to a co-owner's ballot. */
 const respondingTo = shallowRef<EntitlementView | null>(null)
-const unusedEntitlement = computed(() =>
-  entitlements.value.find(each => !each.participated && !hasStoredBallot(each.entitlement_id)),
+const unusedEntitlements = computed(() =>
+  entitlements.value.filter(each => !each.participated && !hasStoredBallot(each.entitlement_id)),
 )
+/** The user may cast their ballots in any order, or leave one out. */
+const chosenId = shallowRef('')
+const unusedEntitlement = computed(
+  () => unusedEntitlements.value.find(each => each.entitlement_id === chosenId.value) ?? unusedEntitlements.value[0],
+)
+/** A ballot that could be taken for somebody else's waits until the register has named its owner. */
+const awaitsOwner = computed(() => {
+  const next = unusedEntitlement.value
+  return canVote.value && !!next && !next.owner && (next.by_mandate || entitlements.value.length > 1)
+})
 const showsBallot = computed(
-  () => isOpen.value && !!unusedEntitlement.value && !hasCast.value && !needsIdentityProof.value,
+  () => canVote.value && !!unusedEntitlement.value && !awaitsOwner.value && !hasCast.value && !respondingTo.value,
 )
 const ownMandates = computed(() => (isPublished.value ? [] : (entitlementQuery?.data.value?.mandates ?? [])))
 /** While a ballot is shown, mandates appear only if the user's household has given one. */
@@ -95,6 +117,12 @@ const showsMandates = computed(
     (vote.value?.subject === 'question' ? hasOwnersProxies(vote.value) : !isPublished.value) &&
     (!isOpen.value || !unusedEntitlement.value || ownMandates.value.length > 0),
 )
+
+function showOtherBallot() {
+  const unused = unusedEntitlements.value
+  chosenId.value = unused[(unused.indexOf(unusedEntitlement.value!) + 1) % unused.length]!.entitlement_id
+  scrollTo(0, 0)
+}
 
 async function loadAndResendBallots() {
   storedBallots.value = await loadBallots(voteId)
@@ -121,6 +149,7 @@ async function onCastFailed() {
 void loadAndResendBallots()
 const retryTimer = setInterval(() => {
   if (hasUnsentBallot.value) void loadAndResendBallots()
+  if (awaitsOwner.value) void entitlementQuery?.refresh()
 }, RETRY_MS)
 onScopeDispose(() => clearInterval(retryTimer))
 </script>
@@ -129,14 +158,26 @@ onScopeDispose(() => clearInterval(retryTimer))
   <Frame back="/decide">
     <Listing :query="voteQuery" :empty="false" empty-text="">
       <article v-if="vote && storedBallots && (storedBallots.length || hasEntitlementAnswer)" class="stack">
-        <Ballot
-          v-if="showsBallot && unusedEntitlement"
-          :key="unusedEntitlement.entitlement_id"
-          :vote="vote"
-          :entitlement="unusedEntitlement"
-          @cast="onCast"
-          @failed="onCastFailed"
-        />
+        <template v-if="showsBallot && unusedEntitlement">
+          <Ballot
+            :key="unusedEntitlement.entitlement_id"
+            :vote="vote"
+            :entitlement="unusedEntitlement"
+            @cast="onCast"
+            @failed="onCastFailed"
+          />
+          <button v-if="unusedEntitlements.length > 1" type="button" class="button plain" @click="showOtherBallot">
+            {{ t.otherBallot }}
+          </button>
+          <UsedBallot
+            v-for="each in usedElsewhere.filter(({ proxy_choice }) => proxy_choice)"
+            :key="each.entitlement_id"
+            :vote="vote"
+            :entitlement="each"
+            can-respond
+            @contradict="respondingTo = each"
+          />
+        </template>
         <Ballot
           v-else-if="isOpen && respondingTo"
           :vote="vote"
@@ -159,7 +200,7 @@ onScopeDispose(() => clearInterval(retryTimer))
           <WindowLimits v-if="account?.by_window_code" class="card" />
           <UnconfirmedPhone
             v-if="
-              isPaperOnly && (unusedEntitlement || usedByCoOwner) && (isOpen || (vote.state === 'noticed' && !ownBox))
+              isPaperOnly && (unusedEntitlement || isUsedByCoOwner) && (isOpen || (vote.state === 'noticed' && !ownBox))
             "
             in-vote
           />
@@ -167,33 +208,31 @@ onScopeDispose(() => clearInterval(retryTimer))
             <p>{{ t.proofNeeded }}</p>
             <button type="button" class="button main" @click="renewing = true">{{ t.signInAgain }}</button>
           </section>
+          <p v-else-if="awaitsOwner" class="card" role="status">{{ t.awaitsOwner }}</p>
           <Receipt
-            v-for="ballot in storedBallots"
+            v-for="ballot in receipts"
             :key="ballot.entitlement"
             :ballot="withCurrentState(ballot)"
+            :entitlement="findEntitlement(ballot.entitlement)"
+            :secret="vote.mode === 'secret'"
             :published="isPublished"
             :contested="isOpen && isContested(ballot)"
             @agree="respondingTo = findEntitlement(ballot.entitlement) ?? null"
           />
           <button
-            v-if="isOpen && unusedEntitlement && hasCast"
+            v-if="isOpen && unusedEntitlement && hasCast && !awaitsOwner"
             type="button"
             class="button main"
             @click="hasCast = false"
           >
             {{ t.next }}
           </button>
-          <section v-else-if="isOpen && usedByCoOwner && !needsIdentityProof" class="card">
-            <h2>{{ t.coOwnerVoted }}</h2>
-            <p>{{ t.coOwnerVotedHow }}</p>
-            <button type="button" class="button" @click="respondingTo = usedByCoOwner">{{ t.contradict }}</button>
-          </section>
           <section
-            v-else-if="isRunning && !storedBallots.length && !unusedEntitlement && entitlementQuery?.data.value"
+            v-else-if="isRunning && !entitlements.length && !receipts.length && entitlementQuery?.data.value"
             class="card"
           >
-            <h2>{{ entitlements.length ? t.usedTitle : t.notOnRoll }}</h2>
-            <p>{{ entitlements.length ? t.used : notOnRollHint }}</p>
+            <h2>{{ t.notOnRoll }}</h2>
+            <p>{{ notOnRollHint }}</p>
           </section>
           <section
             v-else-if="
@@ -210,14 +249,14 @@ onScopeDispose(() => clearInterval(retryTimer))
               {{ t.objectUntil(formatDateTime(vote.roll_objections_until)) }}
             </p>
           </section>
-          <section
-            v-for="entitlement in entitlements.filter(({ read_as }) => read_as)"
-            :key="entitlement.entitlement_id"
-            class="card"
-          >
-            <h2>{{ t.readAs(entitlement.read_as!.map(option => t.options[option]).join()) }}</h2>
-            <p>{{ t.misread }}</p>
-          </section>
+          <UsedBallot
+            v-for="each in usedElsewhere"
+            :key="each.entitlement_id"
+            :vote="vote"
+            :entitlement="each"
+            :can-respond="canVote"
+            @contradict="respondingTo = each"
+          />
           <PostResults v-if="count && vote.posts?.length && !vote.void_reason" class="card" :vote="vote" />
           <VoteResult v-else-if="count" class="card" :vote="vote" :count="count" />
           <p v-else-if="vote.void_reason" class="fault">{{ vote.void_reason }}</p>

@@ -24,7 +24,7 @@ async function search() {
   emit('search')
   taking.error = ''
   matches.value = null
-  matches.value = await searchRoll(props.vote, form.values.address.trim())
+  matches.value = await searchRoll(props.vote, form.values.address.trim(), { withFullNames: true })
   await nextTick()
   matchList.value?.querySelector('button')?.focus()
 }
@@ -65,13 +65,13 @@ defineExpose({ taking })
       <span>
         <strong>{{ entry.name }}</strong>
         {{ ' ' }}
-        <span class="soft">{{ entry.electors }}</span>
+        <span>{{ entry.electors }}</span>
       </span>
       <button
         type="button"
         class="button"
         :disabled="taking.busy"
-        :aria-label="`${takeLabel} ${entryLabel(vote, entry)}`"
+        :aria-label="`${takeLabel} ${entryLabel(entry)}`"
         @click="taking.run(() => takeEntry(entry))"
       >
         {{ takeLabel }}

@@ -24,8 +24,6 @@ const search = ref<InstanceType<typeof EnvelopeSearch>>()
 /** The entry just registered, or found to be registered already. It can be undone if the envelope was someone else's. */
 const undoableEntry = ref<RollRow | null>(null)
 
-const labelOf = (entry: RollRow): string => entryLabel(props.vote, entry)
-
 async function register(entry: RollRow) {
   notice.value = ''
   try {
@@ -33,10 +31,10 @@ async function register(entry: RollRow) {
   } catch (error) {
     const hasVoted = error instanceof Problem && error.code === 'participated'
     undoableEntry.value = hasVoted ? entry : null
-    throw hasVoted ? new Error(t.hasVoted(labelOf(entry))) : error
+    throw hasVoted ? new Error(t.hasVoted(entryLabel(entry))) : error
   }
   undoableEntry.value = entry
-  notice.value = t.registered(labelOf(entry))
+  notice.value = t.registered(entryLabel(entry))
   emit('registered')
 }
 
@@ -46,7 +44,7 @@ async function undo() {
   const body = { entitlement_id: entry.id, reason: undoForm.values.reason }
   await undoForm.post(url('/votes/{vote_id}/hand-ins/corrections', props.vote), body)
   undoableEntry.value = null
-  notice.value = t.undone(labelOf(entry))
+  notice.value = t.undone(entryLabel(entry))
   emit('registered')
 }
 </script>
@@ -58,7 +56,7 @@ async function undo() {
     <EnvelopeSearch ref="search" :vote="vote" :take-label="t.register" :take="register" @search="notice = ''">
       <p v-if="notice" class="told" role="status">{{ notice }}</p>
       <details v-if="undoableEntry" :key="undoableEntry.id">
-        <summary>{{ t.wrong(labelOf(undoableEntry)) }}</summary>
+        <summary>{{ t.wrong(entryLabel(undoableEntry)) }}</summary>
         <AppForm
           class="inline"
           :form="undoForm"

@@ -15,8 +15,7 @@ const envelopes = shallowRef<Envelope[]>()
 const action = useAction()
 
 async function loadNames() {
-  const found = await loadEnvelopes(props.vote.roll!.roll_id, props.batch.entitlement_ids)
-  envelopes.value = found.sort((a, b) => a.name.localeCompare(b.name, 'zh', { numeric: true }))
+  envelopes.value = await loadEnvelopes(props.vote, props.batch.entitlement_ids)
 }
 
 async function decide(confirmed: boolean) {

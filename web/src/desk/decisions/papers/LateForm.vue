@@ -29,7 +29,7 @@ watch(
 )
 
 function add(entry: RollRow) {
-  const name = entryLabel(props.vote, entry)
+  const name = entryLabel(entry)
   if (values.envelopes.some(({ id }) => id === entry.id)) throw new Error(t.listedAlready(name))
   values.envelopes = [...values.envelopes, { id: entry.id, name }]
 }

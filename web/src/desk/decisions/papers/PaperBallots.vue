@@ -55,7 +55,7 @@ watch([vote, slipsQuery.data], () => {
   const needsEnvelopes = isEnteringSlips.value && vote.value!.mode === 'open'
   if (!needsEnvelopes || envelopeCache.value?.ids === ids.join()) return
   void loadingEnvelopes.run(async () => {
-    envelopeCache.value = { ids: ids.join(), envelopes: await loadEnvelopes(vote.value!.roll!.roll_id, ids) }
+    envelopeCache.value = { ids: ids.join(), envelopes: await loadEnvelopes(vote.value!, ids) }
   })
 })
 

@@ -15,6 +15,7 @@ import { canPrint } from '../../../lib/capabilities'
 import PrintOut from '../../../print/PrintOut.vue'
 import { formatDateTime } from '../../../time/format'
 import { optionName } from '../papers/choices'
+import { entryLabel } from '../papers/envelopes'
 import { loadWholeRoll, type RollRow } from '../../../decisions/roll/rollSearch'
 import { t } from './words'
 
@@ -63,7 +64,7 @@ const period = computed(() => t.period(formatDateTime(props.vote.opens_at!), for
         <Letterhead />
         <h1>{{ t.ballotOf(vote.title) }}</h1>
         <p v-if="each">
-          <strong>{{ each.name }}</strong>
+          <strong>{{ entryLabel(each) }}</strong>
         </p>
         <p v-if="vote.text !== vote.title">{{ vote.text }}</p>
         <p>{{ t.tick(Math.max(1, vote.seats)) }}</p>

@@ -1,0 +1,46 @@
+"""The query that tells a proxy, or an owner of several flats, whose each of their entitlements is."""
+
+from uuid import UUID
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.processing.queries import answer_in_context
+from chassis.refusal import Forbidden
+from contracts.registry.queries.electors import NameEntitlements
+from contracts.registry.views.electors import EntitlementOwner
+from services.registry.residents.electors.looks import log_access
+from services.registry.residents.roll import repository
+
+_REASON = "受托代为投票 voting as a proxy"
+
+
+def name_entitlements(
+    database: Database, context: Context, query: NameEntitlements
+) -> dict[UUID, EntitlementOwner]:
+    """Return the flats of the caller's entitlements and the names of their givers, and log the access.
+
+    A giver's housemates and co-owners are not named. Raises: Forbidden.
+    """
+    principal = context.require_principal()
+    if not principal.is_proven:
+        raise Forbidden
+    with database.writing(context) as uow:
+        entries = [
+            each
+            for each in repository.find_entries(uow.connection, query.roll_id, query.givers)
+            if {*(query.givers[each.entitlement_id] or [principal.account])} <= {*each.electors}
+        ]
+        names = repository.load_names(uow.connection, entries)
+        addresses = repository.load_addresses(uow.connection, entries)
+        givers = {giver for each in entries for giver in query.givers[each.entitlement_id] if giver in names}
+        log_access(uow, givers, fields=("household", "name"), reason=_REASON)
+    return {
+        each.entitlement_id: EntitlementOwner(
+            names=tuple(names[giver] for giver in query.givers[each.entitlement_id] if giver in names),
+            addresses=tuple(addresses[place] for place in each.places),
+        )
+        for each in entries
+    }
+
+
+QUERIES = (answer_in_context(NameEntitlements, name_entitlements),)
