@@ -148,7 +148,7 @@ describe('hens in a courtyard', () => {
     await first.press('添加一项')
     await first.fill('要办的事', '请拆除鸡窝。')
     await first.press('发布')
-    await first.says('第1项交办事项：请选择类别')
+    await first.says('第1项交办事项：请选择网格')
     first.unmount()
     const { page } = openAs('committee', RecordForm, { hearing })
     const typed = () => [...page.querySelectorAll('textarea, input')].map(each => (each as HTMLInputElement).value)

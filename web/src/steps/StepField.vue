@@ -205,7 +205,7 @@ function inputAttributes(): object | null {
         <FilePicker :id="control.id" v-model="files" />
         <RepeatedPhotos v-if="isCompletion && cycle > 1" :shots="files" :order-id="view.order_id!" :cycle="cycle" />
       </template>
-      <WorkField v-else-if="field.kind === 'work'" :id="control.id" v-model="workModel" />
+      <WorkField v-else-if="field.kind === 'work'" :id="control.id" v-model="workModel" :concerns="view.concerns" />
       <PointField v-else-if="field.kind === 'point'" :id="control.id" v-model="pointModel" />
       <CaseField v-else-if="field.kind === 'case'" :id="control.id" v-model="textModel" :except="view.case_id" />
       <PickField

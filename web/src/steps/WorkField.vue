@@ -7,19 +7,15 @@ import { toCategoryItems } from '../pickers/items'
 import { likelyCategories } from '../words/likely'
 import { nameOf } from '../words/words'
 import PickField from './PickField.vue'
+import type { Concerns } from './schema'
 import { t } from './words'
-import { communityGrids } from './work'
+import { communityGrids, findConcernedGrid } from './work'
 
 /** Edits a list of tasks for departments. Each task becomes a case. */
-const props = defineProps<{
-  id: string
-  /** The default grid of a new task. Without it, the community's first grid is used. */
-  grid?: string | undefined
-}>()
+const props = defineProps<{ id: string; concerns: Concerns | undefined }>()
 const items = defineModel<WorkItem[]>({ required: true })
 
 const departments = useQuery(() => '/reference/departments').data
-const gridName = (grid: string): string => nameOf(communityGrids.value.find(({ code }) => code === grid))
 const categoryItems = computed(() =>
   toCategoryItems(selectableCategories.value, { departments: departments.value?.items }),
 )
@@ -32,8 +28,15 @@ const suggestCategories = (query: string): string[] => [
 const updateTask = (position: number, changes: Partial<WorkItem>): void => {
   items.value = items.value.map((task, index) => (index === position ? { ...task, ...changes } : task))
 }
+
+let concernedGrid = ''
+void findConcernedGrid(props.concerns ?? {}).then(grid => {
+  concernedGrid = grid
+  if (grid && items.value.some(task => !task.grid))
+    items.value = items.value.map(task => ({ ...task, grid: task.grid || grid }))
+})
 const addTask = (): void => {
-  items.value = [...items.value, { grid: props.grid ?? communityGrids.value[0]?.code ?? '', category: '', text: '' }]
+  items.value = [...items.value, { grid: concernedGrid, category: '', text: '' }]
 }
 </script>
 
@@ -57,20 +60,17 @@ const addTask = (): void => {
       @update:model-value="([category = '']) => updateTask(position, { category })"
     />
     <p v-if="departmentName(item.category)" role="status">{{ t.goesTo(departmentName(item.category)) }}</p>
-    <details>
-      <summary>{{ t.checkedBy(gridName(item.grid)) }}</summary>
-      <p class="soft">{{ t.otherGrid }}</p>
-      <select
-        class="input"
-        :value="item.grid"
-        :aria-label="t.fields.grid"
-        @change="updateTask(position, { grid: ($event.target as HTMLSelectElement).value })"
-      >
-        <option v-for="ownGrid in communityGrids" :key="ownGrid.code" :value="ownGrid.code">
-          {{ nameOf(ownGrid) }}
-        </option>
-      </select>
-    </details>
+    <label :for="`${id}-grid${position}`">{{ t.whereIsWork }}</label>
+    <select
+      :id="`${id}-grid${position}`"
+      class="input"
+      :value="item.grid"
+      @change="updateTask(position, { grid: ($event.target as HTMLSelectElement).value })"
+    >
+      <option value="" disabled />
+      <option v-for="grid in communityGrids" :key="grid.code" :value="grid.code">{{ nameOf(grid) }}</option>
+    </select>
+    <p class="soft">{{ t.gridChecks }}</p>
     <button type="button" class="button plain" @click="items = items.filter((_, index) => index !== position)">
       {{ t.removeTask }}
     </button>

@@ -76,6 +76,12 @@ type ViewFields = Pick<
     actions: { step: string; needs?: string[]; most_days?: number | null; working_days?: boolean }[]
   }
 
+/** What a decision is about: the grids of its places, and its topic. Its work goes there. */
+export interface Concerns {
+  grids?: (string | null | undefined)[]
+  topic_id?: string | null | undefined
+}
+
 interface ExtraViewFields {
   /** An order's case. */
   case: CaseView | null
@@ -90,6 +96,7 @@ interface ExtraViewFields {
   seats: { id: string; name: string }[]
   /** The codes of the decision rules that a vote may use. */
   rules: string[]
+  concerns: Concerns
   /** The form's initial values. */
   given: StepValues
   /** Values that the page supplies. They are sent without showing their fields. */

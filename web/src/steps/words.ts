@@ -341,8 +341,8 @@ const zh = {
   noTopic: '没有议题',
   meant: '没有写错，就是这样',
   task: '要办的事',
-  checkedBy: (grid: string): string => `办完后由${grid}的网格员核查`,
-  otherGrid: '全社区的事不用改。只涉及某个网格的，可以改由该网格核查。',
+  whereIsWork: '在哪个网格办',
+  gridChecks: '办完后由该网格的网格员核查。全社区的事，请选负责核查的网格。',
   goesTo: (department: string): string => `将派给：${department}`,
   workLacks: (n: number, part: 'text' | 'grid' | 'category'): string =>
     `第${n}项交办事项：${{ text: '请写明要办的事', grid: '请选择网格', category: '请选择类别' }[part]}。不用交办的，点“去掉这一项”。`,
@@ -735,8 +735,8 @@ const en: typeof zh = {
   noTopic: 'No topic',
   meant: 'This is meant as it stands',
   task: 'What has to be done',
-  checkedBy: grid => `The worker of ${grid} checks the result`,
-  otherGrid: 'Leave this for work that concerns the whole community. If it concerns one grid, choose that grid.',
+  whereIsWork: 'The grid where the work is',
+  gridChecks: 'Its worker checks the result. For work in the whole community, choose the grid that is to check it.',
   goesTo: department => `It goes to: ${department}`,
   workLacks: (n, part) =>
     `Item ${n} of the work: ${{ text: 'say what has to be done', grid: 'choose a grid', category: 'choose a category' }[part]}, or remove the item.`,

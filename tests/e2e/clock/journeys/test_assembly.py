@@ -126,6 +126,7 @@ def hand_on(page: Page) -> None:
     press(page, "确认结果")
     press(page, "交办")
     page.get_by_text(re.compile("将派给：.*教育局")).wait_for()
+    page.get_by_label("在哪个网格办").select_option(GRID)
     press(page, "交办")
     page.get_by_role("link", name=RESOLUTION).wait_for()
     expect(page.get_by_text("已交办 ·")).to_contain_text("正在办理")

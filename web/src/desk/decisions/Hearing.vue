@@ -92,6 +92,7 @@ function savedValues(step: string): StepValues {
 }
 const nextStepView = computed<StepSubject>(() => ({
   hearing_id: props.hearingId,
+  concerns: { topic_id: hearing.value?.topic_id },
   given: nextAction.value && {
     ...savedValues(`hearing.${nextAction.value.step}`),
     ...hearingStepDefaults(nextAction.value),
@@ -99,6 +100,7 @@ const nextStepView = computed<StepSubject>(() => ({
 }))
 const otherStepsView = computed<StepSubject>(() => ({
   hearing_id: props.hearingId,
+  concerns: nextStepView.value.concerns,
   given: savedValues(selectedStep.value),
   actions: workflow.value?.actions
     .filter(({ step, lacks, not_before }) => step !== nextStep.value && !lacks?.length && !not_before)

@@ -64,10 +64,15 @@ function isAvailable({ step, lacks, not_before }: DecisionAction): boolean {
   return true
 }
 const availableActions = computed(() => workflow.value?.actions.filter(isAvailable))
+const concerns = computed(() => {
+  const { concerned, place, topic_id } = vote.value!
+  return { grids: concerned?.length ? concerned.map(({ grid }) => grid) : [place], topic_id }
+})
 const nextStepView = computed<StepSubject>(() => ({
   vote_id: props.voteId,
   version: workflow.value?.version,
   rules: nextAction.value?.rules,
+  concerns: concerns.value,
   given: nextAction.value && voteStepDefaults(nextAction.value, vote.value),
 }))
 /** An edit replaces the whole draft, so fields that its form lacks must be sent again. */

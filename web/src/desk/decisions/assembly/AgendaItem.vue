@@ -5,7 +5,7 @@ import { t } from '../../../decisions/assembly/words'
 import ActionForm from '../../../steps/ActionForm.vue'
 import type { StepSubject } from '../../../steps/schema'
 import { t as stepWords } from '../../../steps/words'
-import { useTaskSuggestion } from '../../../steps/work'
+import { useCategorySuggestion } from '../../../steps/work'
 import { formatFullDate } from '../../../time/format'
 import RowLink from '../RowLink.vue'
 import WorkLine from '../WorkLine.vue'
@@ -16,7 +16,7 @@ import { workOrderText } from './sentences'
 const props = defineProps<{ assembly: AssemblyView; point: PointView; upheldObjectionId: string | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const isFormOpen = ref(false)
-const suggestTask = useTaskSuggestion()
+const suggestCategory = useCategorySuggestion()
 
 const work = computed(() => props.assembly.work.filter(each => each.origin_id === props.point.point_id))
 const nextStep = computed(() => {
@@ -30,13 +30,14 @@ const nextStep = computed(() => {
 const needsDispatch = computed(() => nextStep.value === 'assembly.dispatch' && !work.value.length)
 const formView = computed<StepSubject>(() => {
   const { assembly_id, present } = props.assembly
-  const { point_id, yes, no, abstain, resolution, question, owner } = props.point
+  const { point_id, yes, no, abstain, resolution, question, owner, topic_id } = props.point
   const hasWork = work.value.length > 0
   const text = hasWork ? '' : workOrderText(props.assembly, props.point)
-  const actions = [{ ...suggestTask(`${question} ${resolution}`, owner ?? ''), text }]
+  const actions = [{ grid: '', category: suggestCategory(`${question} ${resolution}`, owner ?? ''), text }]
   return {
     assembly_id,
     point_id,
+    concerns: { topic_id },
     given: { yes, no, abstain, present, owner: t.committee, actions },
     fixed: {
       ...(props.upheldObjectionId && { objection_id: props.upheldObjectionId }),

@@ -20,6 +20,7 @@ const { heard, agreement, attended, small_hearing_id: id, state } = props.hearin
 const initial = { heard, agreement, attended, actions: [] as WorkItem[], reason: '', erase_earlier: false }
 const form = useForm({ draft: `small-hearing ${id} ${state}`, initial })
 const { values } = form
+const concerns = { grids: props.hearing.places.map(({ grid }) => grid), topic_id: props.hearing.topic_id }
 
 async function publish() {
   const missing = findIncompleteTask(values.actions)
@@ -51,7 +52,7 @@ async function publish() {
     />
     <div>
       <p class="label">{{ courtyardWords.work }}</p>
-      <WorkField id="work" v-model="values.actions" :grid="hearing.places[0]?.grid ?? undefined" />
+      <WorkField id="work" v-model="values.actions" :concerns="concerns" />
     </div>
     <TextField
       v-if="hearing.state === 'recorded'"
