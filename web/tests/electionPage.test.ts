@@ -47,7 +47,8 @@ test.each([
   ['certify', record({}, { ...published, ...upheld(-2, 'result') })],
   ['certify', record({}, { ...published, ...upheld(0, 'conduct') })],
   ['give_notice', record({}, published, { state: 'roll_frozen' })],
-  ['take_office', record({ stage: 'decided' }, { state: 'certified' })],
+  ['take_office', record({ stage: 'decided', winners: [{}] }, { state: 'certified' })],
+  ['call', record({ stage: 'decided', winners: [] }, { state: 'certified' })],
   [undefined, record({ stage: 'called_off' })],
 ])('the next step of an election is %s (%#)', (step, election) => {
   expect(findProgress(election)?.step).toBe(step)
@@ -91,10 +92,11 @@ test('the timetable has no final result while a run-off is due', () => {
 })
 
 test.each([
-  [{ state: 'roll_published', roll_objections_until: at(2) }, ['roll', 'conduct']],
-  [{ state: 'noticed', roll_objections_until: at(-2) }, ['conduct']],
-  [published, ['result', 'conduct']],
-  [{ ...published, election_id: null }, ['result']],
+  [{ state: 'roll_published', published_at: null, open_steps: ['object'] }, ['roll', 'conduct']],
+  [{ state: 'noticed', published_at: null }, ['conduct']],
+  [{ ...published, open_steps: ['object'] }, ['result', 'conduct']],
+  [{ ...published, election_id: null, open_steps: ['object'] }, ['result']],
+  [{ ...published, election_id: null }, []],
   [{ state: 'certified' }, []],
 ])('in %o residents can object to %o', (changes, targets) => {
   expect(openTargets(vote(changes))).toEqual(targets)

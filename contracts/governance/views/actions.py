@@ -1,4 +1,4 @@
-"""Views of the next steps of a vote or a hearing, and their unmet conditions."""
+"""Views of the next steps of a vote, a hearing or an assembly, and their unmet conditions."""
 
 from datetime import datetime
 
@@ -21,10 +21,11 @@ class DecisionAction(msgspec.Struct, frozen=True, kw_only=True):
 
     `lacks` lists the unmet conditions. `not_before` is when the step becomes possible or, for a notice, the
     earliest time at which the vote can open. If the step binds a rule, `rules` lists the codes of the rules
-    that fit the vote.
+    that fit the vote. If it is possible for some agenda points or candidates, `only` lists them.
     """
 
     step: str
     not_before: datetime | None = None
     lacks: tuple[DecisionLack, ...] = ()
     rules: tuple[str, ...] = ()
+    only: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET

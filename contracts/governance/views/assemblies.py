@@ -8,6 +8,7 @@ import msgspec
 
 from contracts.categories import Meaning
 from contracts.changes import Departure
+from contracts.governance.views.actions import DecisionAction
 from contracts.governance.views.rules import Counts, Electorate, Judged
 
 
@@ -112,12 +113,13 @@ class AssemblyRecord(msgspec.Struct, frozen=True, kw_only=True):
 
     `members` is the register as it stood at the notice. `signed_in` has the persons in the order of their
     arrival. The last of `minutes` is in force. `departures` has the members who have died or left, until
-    the assembly closes.
+    the assembly closes. `actions` are the caller's steps.
     """
 
     members: tuple[AssemblyMember, ...]
     signed_in: tuple[UUID, ...]
     minutes: tuple[AssemblyMinutes, ...]
+    actions: tuple[DecisionAction, ...]
     departures: dict[UUID, Departure] | msgspec.UnsetType = msgspec.UNSET
 
 
@@ -182,7 +184,8 @@ class AssemblyObjectionView(msgspec.Struct, frozen=True, kw_only=True):
 class AssemblySummary(msgspec.Struct, frozen=True, kw_only=True):
     """An assembly in a list. `present` is null until attendance was recorded.
 
-    `held_at` is the time in the notice, and `opened_at` when the sitting really began.
+    `held_at` is the time in the notice, and `opened_at` when the sitting really began. `open_steps` are the
+    steps that residents can take now.
     """
 
     assembly_id: UUID
@@ -199,6 +202,7 @@ class AssemblySummary(msgspec.Struct, frozen=True, kw_only=True):
     published_at: datetime | None
     certifiable_from: datetime | None
     opened_at: datetime | None = None
+    open_steps: tuple[str, ...] = ()
 
 
 class WorkView(msgspec.Struct, frozen=True, kw_only=True):

@@ -151,7 +151,8 @@ class HearingView(HearingSummary, frozen=True, kw_only=True):
     `signed_at_window` counts the participants whose signature staff recorded, and `absent_at_signing` counts
     those who had left. `automatic` is true if the hearing was created by `announce_hearing`. `without_draw`
     is true if everybody who registered was seated. `earlier_venues` and `earlier_titles` are what the notice
-    said before it was corrected.
+    said before it was corrected. `open_steps` are the steps of registration, check-in and opinions that are
+    possible now.
     """
 
     speech_minutes: int
@@ -165,6 +166,7 @@ class HearingView(HearingSummary, frozen=True, kw_only=True):
     earlier_venues: tuple[str, ...] = ()
     earlier_titles: tuple[str, ...] = ()
     without_draw: bool = False
+    open_steps: tuple[str, ...] = ()
     speeches: tuple[SpeechView, ...]
     opinions: tuple[OpinionView, ...]
     evidence: tuple[Evidence, ...]

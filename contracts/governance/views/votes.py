@@ -232,7 +232,8 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     subjects that the wording of the question suggests, although the committee has named a different subject
     or none. `places` are the parts of `place` that vote, if not all of it does; the gateway names them in
     `concerned`. An `automatic` vote is counted and published without a further command. `followed_by` is the
-    latest vote that repeats this one or is its run-off, unless that was voided.
+    latest vote that repeats this one or is its run-off, unless that was voided. `open_steps` are the steps
+    that residents can take now.
 
     A round of a committee's election has an `election_id` and `posts`; `seats` and `elected` add up the
     posts. A vote with ballot boxes has `polls_open_at`, and takes online ballots only if it has
@@ -266,6 +267,7 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     topic_subject: str | None = None
     doubted_subjects: tuple[str, ...] = ()
     roll_objections_until: datetime | None = None
+    open_steps: tuple[str, ...] = ()
     places: tuple[str, ...] = ()
     concerned: tuple[ConcernedPlace, ...] = ()
     automatic: bool = False

@@ -59,7 +59,7 @@ def require_timely_notice(facts: GuardInput) -> None:
 def require_start_time_reached(facts: GuardInput) -> None:
     """The assembly opens no earlier than announced. Raises: TooEarly."""
     if facts.now < facts.existing.held_at:
-        raise TooEarly
+        raise TooEarly(not_before=facts.existing.held_at.isoformat())
 
 
 def require_quorum(facts: GuardInput) -> None:

@@ -2,6 +2,7 @@
 
 from msgspec import UNSET
 
+from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
@@ -15,6 +16,7 @@ from contracts.governance.views.assemblies import (
 from contracts.vocabulary import Role
 from services.governance import paging
 from services.governance.assembly import reads
+from services.governance.assembly.actions import list_actions
 from services.governance.assembly.departed import build_register_view, find_departed_members
 from services.governance.assembly.errors import UnknownAssembly
 from services.governance.assembly.register import Register
@@ -41,16 +43,19 @@ def get_assembly(database: Database, query: GetAssembly) -> AssemblyView:
 
 
 def get_assembly_record(database: Database, principal: Principal, query: GetAssemblyRecord) -> AssemblyRecord:
-    """Return an assembly's members, sign-ins and minutes. Raises: UnknownAssembly, Forbidden."""
+    """Return an assembly's members, sign-ins, minutes and next steps. Raises: UnknownAssembly, Forbidden."""
     with database.snapshot() as connection:
         found = Assemblies.find(connection, [query.assembly_id]).get(query.assembly_id)
         if found is None:
             raise UnknownAssembly
-        authorize(principal, found.community, *_STAFF)
+        role = authorize(principal, found.community, *_STAFF)
+        # The committee can take every step that a clerk can.
+        by = Role.COMMITTEE if principal.has(Role.COMMITTEE) else role
+        actions = list_actions(found, by, now=cell_now(connection))
         present = tuple(each.person_id for each in list_sign_ins(connection, found))
         departures = find_departed_members(connection, found) or UNSET
     return AssemblyRecord(
-        members=found.members, signed_in=present, minutes=found.minutes, departures=departures
+        members=found.members, signed_in=present, minutes=found.minutes, departures=departures, actions=actions
     )
 
 

@@ -13,7 +13,7 @@ import msgspec
 
 from chassis.folding import fold_name
 from chassis.principal import Principal
-from chassis.refusal import Conflict, NotFound
+from chassis.refusal import NotFound
 from contracts.governance.commands.elections import GiveMandate, RevokeMandate
 from contracts.governance.views.rules import DecisionRule, Electorate
 from services.governance.authority import require_account
@@ -140,6 +140,4 @@ def revoke_mandate(
     by = authorize_in_vote(vote, principal, Step.REVOKE_MANDATE)
     if not any(each.giver == command.giver for each in existing) or (by is By.RESIDENT and not own):
         raise NotFound("there is no such mandate")
-    if vote.polls_open_at is not None and vote.polls_open_at <= now:
-        raise Conflict("the polls are open; sign the list yourself before your proxy does")
     return apply_row(vote, row)

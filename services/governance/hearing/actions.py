@@ -1,27 +1,31 @@
 """The steps that a caller may take on a hearing now, and what each still requires. Pure.
 
-Steps for a single person or opinion, such as checking in, are not listed.
+Steps for a single person or opinion, such as checking in, are listed apart, and only by the hearing's state
+and time.
 """
 
 from collections.abc import Sequence
 from datetime import datetime, timedelta
+from functools import partial
 from typing import NamedTuple
 
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Refusal
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from contracts.governance.views.hearings import HearingState as State
+from contracts.vocabulary import Role
 from services.governance.authority import authorize
 from services.governance.errors import QuorumMissed, TooEarly
 from services.governance.hearing.errors import (
     OpinionsUnanswered,
-    RegistrationNotOver,
+    RegistrationOver,
     SignaturesMissing,
     TooFewRepresentatives,
 )
 from services.governance.hearing.guards import GuardInput
 from services.governance.hearing.hearing import REPRESENTING, Hearing, Registration
 from services.governance.hearing.lifecycle import HEARING, Step, roles_of
+from services.governance.offers import build_action
 
 _NEXT_STEP = {
     State.DRAFT: Step.NOTICE,
@@ -56,6 +60,12 @@ _OF_ONE_PERSON = frozenset(
         Step.ANSWER_OPINION,
     }
 )
+_LISTED_APART = (
+    Step.REGISTER,
+    Step.WITHDRAW,
+    Step.CHECK_IN,
+    Step.RECORD_OPINION,
+    Step.ANSWER_OPINION)
 _VALUE = "-"
 
 
@@ -82,6 +92,17 @@ def list_actions(
     return tuple(each for each in found if each is not None)
 
 
+def list_open_steps(hearing: Hearing, *, now: datetime) -> tuple[str, ...]:
+    """Return the steps of registration, check-in and opinions that the hearing's state and time allow."""
+    facts = GuardInput(by=Role.COMMITTEE, now=now, hearing=hearing)
+    refusals = {step: HEARING.refusals(hearing.state, step, facts) for step in _LISTED_APART}
+    return tuple(
+        step
+        for step, found in refusals.items()
+        if found is not None and not any(isinstance(each, TooEarly | RegistrationOver) for each in found)
+    )
+
+
 def _build_action_if_allowed(
     hearing: Hearing, step: Step, context: HearingContext, principal: Principal, now: datetime
 ) -> DecisionAction | None:
@@ -104,18 +125,7 @@ def _build_action_if_allowed(
     refusals = HEARING.refusals(hearing.state, step, facts)
     if refusals is None:
         return None
-    times = [time for time in (_find_earliest_time(each, hearing) for each in refusals) if time is not None]
-    lacks = tuple(
-        _describe_requirement(each, facts) for each in refusals if _find_earliest_time(each, hearing) is None
-    )
-    return DecisionAction(step=step, not_before=max(times, default=None), lacks=lacks)
-
-
-def _find_earliest_time(refusal: Refusal, hearing: Hearing) -> datetime | None:
-    """Return the time at which a refusal stops applying, or None if waiting does not help."""
-    if isinstance(refusal, RegistrationNotOver):
-        return hearing.registration_until
-    return hearing.held_at if isinstance(refusal, TooEarly) else None
+    return build_action(step, refusals, partial(_describe_requirement, facts=facts))
 
 
 def _describe_requirement(refusal: Refusal, facts: GuardInput) -> DecisionLack:

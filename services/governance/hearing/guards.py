@@ -121,7 +121,7 @@ def require_registration_over(facts: GuardInput) -> None:
     """Registration has ended, so the draw cannot influence who registers. Raises: RegistrationNotOver."""
     until = facts.existing.registration_until
     if until is None or facts.now < until:
-        raise RegistrationNotOver
+        raise RegistrationNotOver(not_before=until.isoformat() if until else None)
 
 
 def require_single_line_value(facts: GuardInput) -> None:
@@ -161,8 +161,9 @@ def require_day_reached(facts: GuardInput) -> None:
 
 def require_start_time_reached(facts: GuardInput) -> None:
     """The hearing opens no earlier than announced. Raises: TooEarly."""
-    if facts.existing.held_at is None or facts.now < facts.existing.held_at:
-        raise TooEarly
+    held_at = facts.existing.held_at
+    if held_at is None or facts.now < held_at:
+        raise TooEarly(not_before=held_at.isoformat() if held_at else None)
 
 
 def require_quorum(facts: GuardInput) -> None:

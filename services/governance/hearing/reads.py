@@ -6,12 +6,14 @@ import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.data.clock import cell_now
 from chassis.data.sql import fetch_values
 from contracts.governance.views import hearings as views
 from contracts.governance.views.hearings import HearingState as State
 from contracts.governance.views.topics import TopicState
 from services.governance import paging
 from services.governance.decided_work import reads as work_reads
+from services.governance.hearing.actions import list_open_steps
 from services.governance.hearing.hearing import Hearing, Minutes, Registration
 from services.governance.hearing.repository import Hearings, Registrations
 from services.governance.paging import CURSORS, Cursor
@@ -138,6 +140,7 @@ def build_view(connection: Connection, hearing: Hearing) -> views.HearingView:
         earlier_minutes=tuple(map(_build_earlier_minutes_view, hearing.earlier_minutes)) if final else (),
         follow_up=tuple(views.FollowUpNote(at=each.at, text=each.text) for each in hearing.notes),
         work=work_reads.list_for_decisions(connection, [hearing.id]),
+        open_steps=list_open_steps(hearing, now=cell_now(connection)),
         **{name: getattr(hearing, name) for name in _ALIKE},
     )
 

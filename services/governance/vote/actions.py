@@ -1,7 +1,7 @@
 """The steps that a caller may take on a vote now, and what each still requires. Pure."""
 
-from collections.abc import Iterable
 from datetime import datetime
+from functools import partial
 from typing import Any, NamedTuple
 
 import msgspec
@@ -12,13 +12,14 @@ from chassis.refusal import Forbidden, Refusal
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 from contracts.governance.views.rules import DecisionRule
 from contracts.vocabulary import Role
-from services.governance.errors import AlreadyResolved, ObjectionsOpen, TooEarly, UnsuitableRule
+from services.governance.errors import AlreadyResolved, ObjectionsOpen, UnsuitableRule
+from services.governance.offers import build_action
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import list_rules_in_force
 from services.governance.topic.wording import SubjectMatch
 from services.governance.vote.errors import BoxesMissing, SlipsMissing, TooFewElectors
 from services.governance.vote.guards import GuardInput
-from services.governance.vote.lifecycle import VOTE, State, Step
+from services.governance.vote.lifecycle import VOTE, By, State, Step
 from services.governance.vote.results import ObjectionCounts, was_roll_objection_upheld_late
 from services.governance.vote.vote import Vote, authorize_in_vote, build_guard_input, is_leader
 
@@ -84,6 +85,12 @@ def list_actions(
     return tuple(each for each in found if each is not None)
 
 
+def list_open_steps(vote: Vote, roll: Roll | None, *, now: datetime) -> tuple[str, ...]:
+    """Return the steps that residents can take now, by themselves or at the window."""
+    facts = build_guard_input(vote, by=By.RESIDENT, now=now, roll=roll)
+    return tuple(step for step in VOTE.commands_in(vote.state) if VOTE.refusals(vote.state, step, facts) == [])
+
+
 def _build_announce_action(context: VoteContext) -> DecisionAction:
     """Return the action of announcing the result, which requires every box to be settled."""
     lack = DecisionLack(code=BoxesMissing.code, there=context.settled_boxes, needed=context.boxes)
@@ -108,7 +115,8 @@ def _build_action_if_allowed(
         return None
     if step is Step.FINISH_COUNT and context.settled != context.handed_in:
         refusals.append(SlipsMissing(handed_in=context.handed_in, settled=context.settled))
-    return _build_action(step, refusals, _get_blocking_objections(step, context), facts)
+    objections = _get_blocking_objections(step, context)
+    return build_action(step, refusals, partial(_describe_requirement, objections=objections, facts=facts))
 
 
 def _build_guard_fields(vote: Vote, step: Step, context: VoteContext, now: datetime) -> dict[str, Any]:
@@ -144,32 +152,13 @@ def _build_bind_rule_action(vote: Vote, facts: GuardInput) -> DecisionAction:
         if not any(isinstance(each, UnsuitableRule) for each in found)
     }
     lacking = next(iter(fitting.values()), [UnsuitableRule()])
-    return _build_action(Step.BIND_RULE, lacking, ObjectionCounts(), facts, rules=tuple(fitting))
+    return msgspec.structs.replace(build_action(Step.BIND_RULE, lacking), rules=tuple(fitting))
 
 
 def _list_refusals_for_rule(vote: Vote, facts: GuardInput, rule: DecisionRule) -> list[Refusal]:
     """Return the refusals that binding the vote to this rule would cause."""
     tried = msgspec.structs.replace(facts, rule=rule, rule_in_force=True)
     return VOTE.refusals(vote.state, Step.BIND_RULE, tried) or []
-
-
-def _build_action(
-    step: Step,
-    refusals: Iterable[Refusal],
-    objections: ObjectionCounts,
-    facts: GuardInput,
-    *,
-    rules: tuple[str, ...] = (),
-) -> DecisionAction:
-    times = [
-        datetime.fromisoformat(str(each.fields["not_before"]))
-        for each in refusals
-        if isinstance(each, TooEarly)
-    ]
-    lacks = [
-        _describe_requirement(each, objections, facts) for each in refusals if not isinstance(each, TooEarly)
-    ]
-    return DecisionAction(step=step, not_before=max(times, default=None), lacks=tuple(lacks), rules=rules)
 
 
 def _describe_requirement(refusal: Refusal, objections: ObjectionCounts, facts: GuardInput) -> DecisionLack:

@@ -103,6 +103,12 @@ def require_mandate_unused(facts: GuardInput) -> None:
         raise Participated
 
 
+def require_polls_not_open(facts: GuardInput) -> None:
+    """The polls have not opened, since only the signing list shows who has voted there. Raises: Conflict."""
+    if facts.have_polls_opened:
+        raise Conflict("the polls are open; sign the list yourself before your proxy does")
+
+
 def require_candidates_named(facts: GuardInput) -> None:
     """The candidates of an election have been named. Raises: NoCandidates."""
     if facts.subject in ELECTING and not facts.options:

@@ -95,6 +95,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     papers: int = 0
     marked: bool = True
     mandate_used: bool = False
+    have_polls_opened: bool = False
     items: int = 0
     is_round: bool = False
     is_outdated: bool = False

@@ -167,7 +167,7 @@ TABLE: tuple[Row, ...] = (
                for state in (State.ROLL_FROZEN, State.NOTICED)),
     command(State.OPEN, Step.GIVE_MANDATE, State.OPEN, _COMMITTEE | _CLERK, when=guards.has_second_chance),
     *list[Row](command(state, Step.REVOKE_MANDATE, state, _COMMITTEE | _CLERK | _RESIDENT,
-                       guard=(election_guards.require_mandate_unused,))
+                       guard=(election_guards.require_mandate_unused, election_guards.require_polls_not_open))
                for state in (State.ROLL_FROZEN, State.NOTICED, State.OPEN, State.EXTENDED)),
     command(State.NOTICED, Step.WITHDRAW_CANDIDATE, State.NOTICED, _COMMITTEE,
             guard=(election_guards.require_election,)),

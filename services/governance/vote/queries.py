@@ -42,10 +42,11 @@ from services.governance.authority import require_account
 from services.governance.decided_work import reads as work_reads
 from services.governance.paging import decode, validate_limit
 from services.governance.roll.repository import Rolls
+from services.governance.roll.roll import Roll
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
-from services.governance.vote.actions import VoteContext, find_next_step, list_actions
+from services.governance.vote.actions import VoteContext, find_next_step, list_actions, list_open_steps
 from services.governance.vote.box_repository import find_polling
 from services.governance.vote.departed import list_departed
 from services.governance.vote.drafting import list_doubted_subjects, match_subjects
@@ -165,12 +166,15 @@ def _find_topic(connection: sa.Connection, vote: Vote) -> Topic | None:
     return None if vote.topic_id is None else Topics.find(connection, [vote.topic_id]).get(vote.topic_id)
 
 
+def _find_roll(connection: sa.Connection, vote: Vote) -> Roll | None:
+    return None if vote.roll_id is None else Rolls.find(connection, [vote.roll_id]).get(vote.roll_id)
+
+
 def _load_context(connection: sa.Connection, vote: Vote) -> VoteContext:
-    roll = None if vote.roll_id is None else Rolls.find(connection, [vote.roll_id]).get(vote.roll_id)
     topic = _find_topic(connection, vote)
     objected, polling = reads.count_objections(connection, vote.id), find_polling(connection, vote)
     return VoteContext(
-        roll=roll,
+        roll=_find_roll(connection, vote),
         about=match_subjects(vote, topic),
         heard=topic is not None and topic.hearing_id is not None,
         to_roll=objected.get(About.ROLL, ObjectionCounts()),
@@ -233,6 +237,7 @@ def _build_vote_view(connection: sa.Connection, vote: Vote) -> VoteView:
         rule_data=vote.rule,
         roll=roll,
         roll_objections_until=_compute_roll_objection_deadline(vote, roll),
+        open_steps=list_open_steps(vote, _find_roll(connection, vote), now=cell_now(connection)),
         doubted_subjects=list_doubted_subjects(vote, _find_topic(connection, vote)),
         participated=_count_turnout(connection, vote),
         min_online_ballots=vote.announced_minimum,

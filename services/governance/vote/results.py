@@ -47,6 +47,7 @@ _UNANNOUNCED: dict[str, object] = {
     "online_until": None,
     "min_online_ballots": MIN_ONLINE_BALLOTS,
     "candidates": (),
+    "slate": (),
 }
 
 
@@ -252,7 +253,8 @@ def answer_objection(
     )
     answered = _record_answer(objection, command, principal, now)
     back = row.target is State.ROLL_PUBLISHED and row.source is not row.target
-    return apply_row(vote, row, **(_UNANNOUNCED if back else {})), answered
+    reset = _UNANNOUNCED | {"options": () if vote.elects else vote.options}
+    return apply_row(vote, row, **(reset if back else {})), answered
 
 
 def build_answered_event(objection: Objection) -> VoteObjectionAnswered:

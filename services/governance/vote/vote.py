@@ -236,6 +236,7 @@ def build_guard_input(vote: Vote, *, by: str, now: datetime, **more: Any) -> Gua
         min_online_ballots=vote.min_online_ballots,
         online_ends_at=vote.online_until if vote.announced_minimum and vote.destroyed is None else None,
         second_chance_until=vote.second_chance_until,
+        have_polls_opened=vote.polls_open_at is not None and vote.polls_open_at <= now,
         is_round=vote.election_id is not None,
         shares_roll=vote.roll_id is not None and not vote.rolls and vote.election_id is not None,
     )

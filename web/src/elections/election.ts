@@ -2,6 +2,7 @@ import { Problem } from '../api/call'
 import { api } from '../api/client'
 import { url } from '../api/routes'
 import type { BoxView, DecisionAction, ElectionDesk, VoteActions, VoteView } from '../api/types'
+import { allows } from '../decisions/actions'
 import { hasRole } from '../session/session'
 
 /** A vote of an election, with its ballot boxes and the steps that the reader may take. */
@@ -47,10 +48,7 @@ export const findAction = (round: Round | undefined, step: string): DecisionActi
   round?.workflow?.actions.find(action => action.step === step)
 
 /** Return whether the reader can take a step right now. */
-export function canTake(round: Round | undefined, step: string): boolean {
-  const action = findAction(round, step)
-  return !!action && !action.lacks?.length && !action.not_before
-}
+export const canTake = (round: Round | undefined, step: string): boolean => allows(round?.workflow?.actions, step)
 
 export const isFirstRound = ({ subject, repeats }: VoteView): boolean => subject === 'election' && !repeats
 

@@ -78,7 +78,7 @@ export function findProgress({ election, rounds }: ElectionRecord): Progress | u
     return { step: election.next_round as 'run_off' | 'repetition', isContested, needsNewMandates }
   const round = rounds.find(({ vote }) => vote.state === 'published')
   if (round) return { step: 'certify', round, from: objectionPeriodEnd(round.vote) }
-  return { step: election.stage === 'decided' ? 'take_office' : 'call' }
+  return { step: election.stage === 'decided' && election.winners.length ? 'take_office' : 'call' }
 }
 
 /** Return how a woman can still join the committee: as a candidate, as a write-in, or only after the election. */

@@ -1,7 +1,7 @@
 """Who may take a step of a vote is what its table says, and nothing else."""
 
 from collections.abc import Callable
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 import msgspec
@@ -75,12 +75,12 @@ GIVEN = Mandate(giver=an_id("one"), holder=an_id("two"), giver_name="张三", ho
 BALLOTS = [Ballot(id=an_id(f"ballot {number}"), choice=("yes",), nonce="") for number in range(9)]
 
 
-def answered(vote: Vote, who: Principal) -> None:
+def answered(vote: Vote, who: Principal, now: datetime) -> None:
     service = MemoryService("governance", events=(), commands=(), methods={Entries: {"list_all": all_of}})
     service.tables[Votes][vote.id] = vote
     service.tables[Rolls][vote.roll_id] = a_roll(chunks=None, received=0)
     (answer,) = answers(entries(4))
-    with service.writing(now=NOW, principal=who) as uow:
+    with service.writing(now=now, principal=who) as uow:
         store_roll_chunk(answer, uow)
         assert uow.store(Votes).get(vote.id) != vote
 
@@ -109,82 +109,82 @@ def begin_round(target: State, who: Principal) -> None:
     assert step.vote.state is target
 
 
-def timed(vote: Vote, _: Principal) -> None:
-    assert decisions.take_timed_step(vote, quorum_met=vote.extended_until is None, now=NOW + DAY) is not None
+def timed(vote: Vote, _: Principal, now: datetime) -> None:
+    assert decisions.take_timed_step(vote, quorum_met=vote.extended_until is None, now=now + DAY) is not None
 
 
-Move = Callable[[Vote, Principal], object]
+Move = Callable[[Vote, Principal, datetime], object]
 MOVES: dict[Step, Move] = {
-    Step.DRAFT: lambda _, who: drafts.draft(drafting(), who, community="c01", before=RelatedVotes(), now=NOW),
-    Step.EDIT: lambda vote, who: drafts.edit(
+    Step.DRAFT: lambda _, who, now: drafts.draft(drafting(), who, community="c01", before=RelatedVotes(), now=now),
+    Step.EDIT: lambda vote, who, now: drafts.edit(
         vote,
         msgspec.convert({**msgspec.to_builtins(drafting()), "title": "建设托儿所"}, asks.EditDraft),
         who,
         before=RelatedVotes(),
-        now=NOW,
+        now=now,
     ),
-    Step.TAKE_BACK: lambda vote, who: drafts.take_back(vote, who, now=NOW),
-    Step.RECORD_STUDY: lambda vote, who: decisions.record_study(
-        vote, asks.RecordStudy(**IT, studied_on=AS_OF, text=TEXT), who, now=NOW
+    Step.TAKE_BACK: lambda vote, who, now: drafts.take_back(vote, who, now=now),
+    Step.RECORD_STUDY: lambda vote, who, now: decisions.record_study(
+        vote, asks.RecordStudy(**IT, studied_on=AS_OF, text=TEXT), who, now=now
     ),
-    Step.BIND_RULE: lambda vote, who: decisions.bind_rule(
-        vote, get_rule("CN-2026.residents"), who, in_force=True, about=SubjectMatch(), heard=False, now=NOW
+    Step.BIND_RULE: lambda vote, who, now: decisions.bind_rule(
+        vote, get_rule("CN-2026.residents"), who, in_force=True, about=SubjectMatch(), heard=False, now=now
     ),
-    Step.REQUEST_ROLL: lambda vote, who: decisions.request_roll(
-        vote, a_roll(fault="root"), asks.RequestRoll(**IT, as_of=AS_OF), who, now=NOW
+    Step.REQUEST_ROLL: lambda vote, who, now: decisions.request_roll(
+        vote, a_roll(fault="root"), asks.RequestRoll(**IT, as_of=AS_OF), who, now=now
     ),
     Step.ROLL_ANSWERED: answered,
-    Step.OBJECT: lambda vote, who: results.object_to(vote, a_roll(), OBJECTING, who, elector=False, now=NOW),
-    Step.ANSWER_OBJECTION: lambda vote, who: results.answer_objection(
-        vote, OBJECTION, asks.AnswerObjection(**ANSWER, upheld=vote.void_reason is not None), who, now=NOW
+    Step.OBJECT: lambda vote, who, now: results.object_to(vote, a_roll(), OBJECTING, who, elector=False, now=now),
+    Step.ANSWER_OBJECTION: lambda vote, who, now: results.answer_objection(
+        vote, OBJECTION, asks.AnswerObjection(**ANSWER, upheld=vote.void_reason is not None), who, now=now
     ),
-    Step.FREEZE_ROLL: lambda vote, who: decisions.freeze_roll(
-        vote, a_roll(), who, difference=None, objections=ObjectionStatus(), now=NOW + 30 * DAY
+    Step.FREEZE_ROLL: lambda vote, who, now: decisions.freeze_roll(
+        vote, a_roll(), who, difference=None, objections=ObjectionStatus(), now=now
     ),
-    Step.NAME_CANDIDATES: lambda vote, who: name_candidates(
-        vote, NameCandidates(**IT), who, electors=(), holders=(), election=None, now=NOW
+    Step.NAME_CANDIDATES: lambda vote, who, now: name_candidates(
+        vote, NameCandidates(**IT), who, electors=(), holders=(), election=None, now=now
     ),
-    Step.GIVE_MANDATE: lambda vote, who: give_mandate(
-        vote, MANDATE, who, existing=(), electors=(), late_givers=[MANDATE.giver], now=NOW
+    Step.GIVE_MANDATE: lambda vote, who, now: give_mandate(
+        vote, MANDATE, who, existing=(), electors=(), late_givers=[MANDATE.giver], now=now
     ),
-    Step.REVOKE_MANDATE: lambda vote, who: revoke_mandate(
-        vote, RevokeMandate(**IT, giver=GIVEN.giver), who, existing=[GIVEN], used=False, now=NOW
+    Step.REVOKE_MANDATE: lambda vote, who, now: revoke_mandate(
+        vote, RevokeMandate(**IT, giver=GIVEN.giver), who, existing=[GIVEN], used=False, now=now
     ),
-    Step.WITHDRAW_CANDIDATE: lambda vote, who: withdraw_candidate(
-        vote, WithdrawCandidate(**IT, candidate="c0"), who, now=NOW
+    Step.WITHDRAW_CANDIDATE: lambda vote, who, now: withdraw_candidate(
+        vote, WithdrawCandidate(**IT, candidate="c0"), who, now=now
     ),
-    Step.GIVE_NOTICE: lambda vote, who: decisions.give_notice(vote, a_roll(), NOTICE, who, now=NOW),
-    Step.CORRECT_NOTICE: lambda vote, who: decisions.correct_notice(
+    Step.GIVE_NOTICE: lambda vote, who, now: decisions.give_notice(vote, a_roll(), NOTICE, who, now=now),
+    Step.CORRECT_NOTICE: lambda vote, who, now: decisions.correct_notice(
         vote,
         a_roll(),
         asks.CorrectNotice(**IT, **TIMES, reason="时间有误"),
         who,
         about=SubjectMatch(),
         heard=False,
-        now=NOW,
+        now=now,
     ),
     Step.OPEN: timed,
     Step.END_ONLINE: timed,
     Step.EXTEND: timed,
     Step.CLOSE: timed,
-    Step.BEGIN_COUNT: lambda vote, who: counting.begin_count(vote, who, now=NOW),
-    Step.FINISH_COUNT: lambda vote, who: counting.finish_count(
-        vote, a_roll(), who, BALLOTS[: 9 if vote.outcome else 0], quarantined=0, now=NOW
+    Step.BEGIN_COUNT: lambda vote, who, now: counting.begin_count(vote, who, now=now),
+    Step.FINISH_COUNT: lambda vote, who, now: counting.finish_count(
+        vote, a_roll(), who, BALLOTS[: 9 if vote.outcome else 0], quarantined=0, now=now
     ),
-    Step.PUBLISH_RESULT: lambda vote, who: results.publish_result(vote, who, now=NOW),
-    Step.RECOUNT: lambda vote, who: counting.recount(
-        vote, a_roll(), who, BALLOTS, papers=vote.readings - 1, now=NOW
+    Step.PUBLISH_RESULT: lambda vote, who, now: results.publish_result(vote, who, now=now),
+    Step.RECOUNT: lambda vote, who, now: counting.recount(
+        vote, a_roll(), who, BALLOTS, papers=vote.readings - 1, now=now
     ),
-    Step.CERTIFY: lambda vote, who: results.certify(
+    Step.CERTIFY: lambda vote, who, now: results.certify(
         vote,
         asks.CertifyVote(**IT),
         who,
         objections=ObjectionStatus(),
         to_roll=ObjectionStatus(),
-        now=NOW + 30 * DAY,
+        now=now,
     ),
-    Step.ADD_WORK: lambda vote, who: results.add_work(vote, who, now=NOW),
-    Step.VOID: lambda vote, who: results.void(vote, asks.VoidVote(**IT, reason="程序有误"), who, now=NOW),
+    Step.ADD_WORK: lambda vote, who, now: results.add_work(vote, who, now=now),
+    Step.VOID: lambda vote, who, now: results.void(vote, asks.VoidVote(**IT, reason="程序有误"), who, now=now),
 }
 OPENED = (
     State.OPEN,
@@ -238,6 +238,6 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
         elif row.step is Step.BEGIN_ROUND:
             begin_round(row.target, principal)
         else:
-            MOVES[row.step](before(row), principal)
+            MOVES[row.step](before(row), principal, NOW)
 
     check_roles_count(monkeypatch, VOTE, row, attempt, usual)

@@ -2,13 +2,14 @@
 import { computed, ref, watch } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import type { AnsweredObjection, ObjectionView, VoteView } from '../../api/types'
+import type { AnsweredObjection, ObjectionView, VoteActions, VoteView } from '../../api/types'
 import { hasDesk } from '../../router/router'
 import { hasRole } from '../../session/session'
 import ActionForm from '../../steps/ActionForm.vue'
 import { t as stepWords } from '../../steps/words'
 import { isPast } from '../../time/clock'
 import { formatDateTime } from '../../time/format'
+import { allows } from '../actions'
 import Objector from './Objector.vue'
 import '../decisions.css'
 import { answererOf } from './targets'
@@ -17,7 +18,7 @@ import { t } from '../words'
 /** The objections to a vote's roll or result, each with its answer or the form for one. */
 const props = defineProps<{
   vote: VoteView
-  version?: number | undefined
+  workflow?: VoteActions | null
   /** The reader is on the vote's election committee. */
   presides?: boolean
 }>()
@@ -33,6 +34,7 @@ const objections = computed<(AnsweredObjection & Partial<ObjectionView>)[]>(() =
   }))
 })
 const mayAnswer = ({ about }: AnsweredObjection): boolean =>
+  allows(props.workflow?.actions, 'answer_objection') &&
   ({ committee: hasRole('committee'), electionCommittee: props.presides, district: hasRole('dispatcher') })[
     answererOf(props.vote, about)
   ]
@@ -69,7 +71,7 @@ async function onAnswered() {
         <template v-else-if="answeringId === each.objection_id">
           <p v-if="vote.election_id && each.about === 'result'" class="caution" role="note">{{ t.onlyAnswerIsSeen }}</p>
           <ActionForm
-            :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version }"
+            :view="{ vote_id: vote.vote_id, objection_id: each.objection_id, version: workflow?.version }"
             step="answer_objection"
             @done="onAnswered"
             @cancel="answeringId = ''"

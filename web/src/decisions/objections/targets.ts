@@ -1,15 +1,14 @@
 import type { About, AnsweredObjection, VoteView } from '../../api/types'
-import { isPast } from '../../time/clock'
+import { isOpenTo } from '../actions'
 
-const ROLL_STATES = ['roll_published', 'roll_frozen', 'noticed']
 const ENDED_STATES = ['certified', 'rejected', 'voided']
 
 /** Return what residents can object to now. The conduct of an election is complained of to the district. */
-export function openTargets({ state, roll_objections_until: until, election_id }: VoteView): About[] {
+export function openTargets(vote: VoteView): About[] {
   const isOpen = {
-    roll: ROLL_STATES.includes(state) && !!until && !(election_id && isPast(until)),
-    result: state === 'published',
-    conduct: !!election_id && !ENDED_STATES.includes(state),
+    roll: isOpenTo(vote, 'object') && !vote.published_at,
+    result: isOpenTo(vote, 'object') && !!vote.published_at,
+    conduct: !!vote.election_id && !ENDED_STATES.includes(vote.state),
   }
   return (['roll', 'result', 'conduct'] as const).filter(about => isOpen[about])
 }

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
+import { isOpenTo } from '../../decisions/actions'
 import { t as assemblyWords } from '../../decisions/assembly/words'
 import { formatDateTime } from '../../time/format'
 import PageLayout from '../../ui/layout/PageLayout.vue'
@@ -26,7 +27,7 @@ const objectionDeadline = computed(() =>
       {{ assemblyWords.objectUntil(formatDateTime(objectionDeadline)) }}
       <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a>
     </p>
-    <ObjectionForm :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
+    <ObjectionForm v-if="isOpenTo(vote, 'object')" :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
     <Objections :vote="vote" />
   </PageLayout>
 </template>

@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { TopicCourse } from '../../api/types'
+import { isReady } from '../../decisions/actions'
 import Actions from '../../steps/Actions.vue'
 import type { StepValues, StepSubject } from '../../steps/schema'
 import { formatDateTime } from '../../time/format'
@@ -103,7 +104,7 @@ const otherStepsView = computed<StepSubject>(() => ({
   concerns: nextStepView.value.concerns,
   given: savedValues(selectedStep.value),
   actions: workflow.value?.actions
-    .filter(({ step, lacks, not_before }) => step !== nextStep.value && !lacks?.length && !not_before)
+    .filter(action => action.step !== nextStep.value && isReady(action))
     .map(({ step }) => ({ step: `hearing.${step}` })),
 }))
 

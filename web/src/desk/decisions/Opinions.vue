@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { HearingView, RegistrationView } from '../../api/types'
+import { isOpenTo } from '../../decisions/actions'
 import ActionForm from '../../steps/ActionForm.vue'
 import { t as valueWords } from '../../steps/values/words'
 import { t as stepWords } from '../../steps/words'
@@ -13,7 +14,7 @@ const emit = defineEmits<{ answered: [] }>()
 const ANSWER_STEP = 'hearing.answer_opinion'
 const RECORD_STEP = 'hearing.record_opinion'
 const CORRECT_STEP = 'hearing.correct_opinion'
-const isEditable = computed(() => ['open', 'closed', 'minutes_signed'].includes(props.hearing.state))
+const isEditable = computed(() => isOpenTo(props.hearing, 'record_opinion'))
 const seatOptions = computed(() =>
   props.people
     .filter(({ present }) => present)
@@ -62,7 +63,7 @@ function onSaved() {
         />
         <div v-else-if="isEditable" class="wrap">
           <button
-            v-if="hearing.state === 'minutes_signed'"
+            v-if="isOpenTo(hearing, 'answer_opinion')"
             type="button"
             class="button"
             @click="openFormKey = each.opinion_id"

@@ -223,7 +223,7 @@ async function refresh() {
         <summary>{{ t.mandates }}</summary>
         <Mandates :key="vote.roll.roll_id" :vote="vote" @changed="refresh" />
       </details>
-      <Objections v-if="vote.objections.length" :vote="vote" :version="workflow?.version" @answered="refresh" />
+      <Objections v-if="vote.objections.length" :vote="vote" :workflow="workflow" @answered="refresh" />
       <details v-if="findAction('object')">
         <summary>{{ t.takeInPerson }}</summary>
         <ObjectionForm :id="voteId" :to="vote.state === 'published' ? 'result' : 'roll'" @taken="refresh" />

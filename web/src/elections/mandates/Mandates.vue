@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { FoundElector, VoteView } from '../../api/types'
+import { isOpenTo } from '../../decisions/actions'
 import { t as departureWords } from '../../decisions/departures/words'
 import ElectorPicker from '../../decisions/electors/ElectorPicker.vue'
 import Letterhead from '../../district/Letterhead.vue'
@@ -26,8 +27,6 @@ const emit = defineEmits<{ changed: [] }>()
 
 /** The absent elector gives the mandate; its holder votes for them. */
 const SIDES = ['giver', 'holder'] as const
-/** The list of an owners' vote stays on its page afterwards. */
-const REVOCABLE = ['roll_frozen', 'noticed', 'open', 'extended']
 const mandatesQuery = useQuery(() => url('/votes/{vote_id}/mandates', { vote_id: props.vote.vote_id }))
 /** An owner can appoint somebody who is not on the roll, and the form speaks of owners. */
 const isOfOwners = computed(() => props.vote.roll_kind === 'owners')
@@ -141,7 +140,7 @@ async function revoke({ person_id, name }: FoundElector) {
     <ErrorMessage :error="revoking.error" />
     <ElectorPicker
       :community="vote.community"
-      v-if="mandatesQuery.data.value?.items.length && (!isOfOwners || REVOCABLE.includes(vote.state))"
+      v-if="mandatesQuery.data.value?.items.length && isOpenTo(vote, 'revoke_mandate')"
       :roll-id="vote.roll!.roll_id"
       :label="t.revoke"
       @picked="revoke"

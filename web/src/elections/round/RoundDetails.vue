@@ -104,7 +104,7 @@ const changed = () => emit('changed')
       >
         <RoundRoll :election="election" :round="round" :step="step" :is-clerk="isClerk" @changed="changed" />
       </Fold>
-      <Fold v-if="isCorrectable && vote.candidates.length" :key="vote.version" :label="t.correctCandidates">
+      <Fold v-if="isCorrectable && vote.candidates.length && canTake(round, 'name_candidates')" :key="vote.version" :label="t.correctCandidates">
         <CandidatesForm :election="election" :vote="vote" @done="changed" />
       </Fold>
       <Fold v-if="isCorrectable" :key="`posts ${vote.version}`" :label="t.correctPosts">

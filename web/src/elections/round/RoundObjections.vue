@@ -20,7 +20,7 @@ const vote = computed(() => props.round.vote)
   <Objections
     v-if="vote.objections.length"
     :vote="vote"
-    :version="round.workflow?.version"
+    :workflow="round.workflow"
     :presides="election.presides"
     @answered="emit('changed')"
   />

@@ -2,6 +2,7 @@
 import { Users } from '@lucide/vue'
 import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
+import { isOpenTo } from '../../decisions/actions'
 import { t } from '../../decisions/assembly/words'
 import { account, hasRole } from '../../session/session'
 import { formatDateTime } from '../../time/format'
@@ -27,7 +28,7 @@ const assemblies = useListQuery(url('/assemblies', { community: account.value?.c
             :due="t.states[assembly.state]"
           />
         </li>
-        <li v-if="assembly.state === 'published' && hasRole('resident')" class="objection">
+        <li v-if="isOpenTo(assembly, 'object') && hasRole('resident')" class="objection">
           <AssemblyObjection :assembly-id="assembly.assembly_id" />
         </li>
       </template>

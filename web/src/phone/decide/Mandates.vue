@@ -4,6 +4,7 @@ import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OwnMandate, VoteView } from '../../api/types'
+import { isOpenTo } from '../../decisions/actions'
 import { t as departureWords } from '../../decisions/departures/words'
 import { t } from '../../decisions/vote/words'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -30,7 +31,7 @@ async function revoke(giver: string) {
       <p>
         <strong>{{ t.mandate(giver_name, holder_name) }}</strong>
       </p>
-      <button type="button" class="button" :disabled="sending.busy" @click="revoke(giver)">
+      <button v-if="isOpenTo(vote, 'revoke_mandate')" type="button" class="button" :disabled="sending.busy" @click="revoke(giver)">
         {{ t.retractMandate }}
       </button>
     </template>

@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { SignMinutesLimits } from '../../api/lengths'
 import { url } from '../../api/routes'
 import type { HearingView, RegisterForHearing, Registrations, RegistrationView, SpeechView } from '../../api/types'
+import { isOpenTo } from '../../decisions/actions'
 import { t } from '../../decisions/topics/words'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
@@ -53,7 +54,7 @@ const refuseToSign = () =>
 
 <template>
   <AppForm
-    v-if="!registration && hearing.state === 'registration'"
+    v-if="!registration && isOpenTo(hearing, 'register')"
     class="card"
     :form="registerForm"
     :action="register"
@@ -76,7 +77,7 @@ const refuseToSign = () =>
     <h2 v-else>{{ isPanelDrawn ? t.notDrawn : t.isRegistered }}</h2>
     <p v-if="!registration.present && (registration.seat || !isPanelDrawn)">{{ t.checkInHow }}</p>
     <button
-      v-if="hearing.state === 'registration'"
+      v-if="isOpenTo(hearing, 'withdraw')"
       type="button"
       class="button"
       :disabled="sending.busy"

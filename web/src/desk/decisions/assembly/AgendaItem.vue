@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { AssemblyView, PointView } from '../../../api/types'
+import type { AssemblyView, DecisionAction, PointView } from '../../../api/types'
+import { allows } from '../../../decisions/actions'
 import { t } from '../../../decisions/assembly/words'
 import ActionForm from '../../../steps/ActionForm.vue'
 import type { StepSubject } from '../../../steps/schema'
@@ -13,19 +14,15 @@ import { percentOfPresent } from './quorum'
 import { workOrderText } from './sentences'
 
 /** An agenda item (`point`), its result and next step. An upheld objection lets a published count be corrected. */
-const props = defineProps<{ assembly: AssemblyView; point: PointView; upheldObjectionId: string | undefined }>()
+const props = defineProps<{ assembly: AssemblyView; point: PointView; actions: DecisionAction[] | undefined; upheldObjectionId: string | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 const isFormOpen = ref(false)
 const suggestCategory = useCategorySuggestion()
 
 const work = computed(() => props.assembly.work.filter(each => each.origin_id === props.point.point_id))
 const nextStep = computed(() => {
-  const { state } = props.assembly
-  const { passed } = props.point
-  if (state === 'certified') return passed ? 'assembly.dispatch' : ''
-  if (state === 'open' && passed === null) return 'assembly.count_hands'
-  const isCorrectable = ['open', 'closed'].includes(state) || (state === 'published' && props.upheldObjectionId)
-  return isCorrectable ? 'assembly.correct_hands' : ''
+  const step = ['count_hands', 'correct_hands', 'dispatch'].find(each => allows(props.actions, each, props.point.point_id))
+  return step ? `assembly.${step}` : ''
 })
 const needsDispatch = computed(() => nextStep.value === 'assembly.dispatch' && !work.value.length)
 const formView = computed<StepSubject>(() => {

@@ -1,15 +1,15 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useAction, errorMessage } from '../../../api/action'
 import { api } from '../../../api/client'
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
+import { allows } from '../../../decisions/actions'
 import { t as departureWords } from '../../../decisions/departures/words'
 import AppForm from '../../../forms/AppForm.vue'
 import CheckboxField from '../../../forms/CheckboxField.vue'
 import { useForm } from '../../../forms/form'
 import TextField from '../../../forms/TextField.vue'
-import { hasRole } from '../../../session/session'
 import { useNow, HOUR_MS } from '../../../time/clock'
 import { formatDateTime } from '../../../time/format'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
@@ -22,6 +22,7 @@ import Tag from '../../../ui/Tag.vue'
 import './assembly.css'
 import { t } from '../../../decisions/assembly/words'
 import ObjectionForm from '../../../decisions/objections/ObjectionForm.vue'
+import UnmetRequirements from '../../../decisions/UnmetRequirements.vue'
 import AgendaItem from './AgendaItem.vue'
 import Appraisal from '../appraisal/Appraisal.vue'
 import AssemblyPrints from './AssemblyPrints.vue'
@@ -64,13 +65,11 @@ const presentCount = computed(() =>
 )
 const shortfall = computed(() => requiredAttendance.value - presentCount.value)
 const hasRegister = computed(() => !!assembly.value!.entitled?.registered)
-/** Attendance can change until the first show of hands is recorded. */
-const canChangeAttendance = computed(
-  () =>
-    ['convened', 'open'].includes(assembly.value!.state) &&
-    assembly.value!.agenda.every(({ passed }) => passed === null),
-)
-const hasMet = computed(() => ['open', 'closed', 'published', 'certified'].includes(assembly.value!.state))
+const actions = computed(() => record.value?.actions)
+const can = (step: string) => allows(actions.value, step)
+const findAction = (step: string) => actions.value?.find(action => action.step === step)
+const certifyLacks = computed(() => findAction('certify')?.lacks ?? [])
+const opensAt = computed(() => findAction('open')?.not_before)
 /** An objection that was upheld and has not led to a correction yet. */
 const upheldObjectionId = computed(() => {
   const corrected = assembly.value?.agenda.flatMap(({ earlier = [] }) => earlier.map(each => each.objection_id))
@@ -78,19 +77,14 @@ const upheldObjectionId = computed(() => {
 })
 const clock = useNow()
 const isLateEntry = computed(() => clock.value > Date.parse(assembly.value!.held_at) + LATE_ENTRY_MS)
-const isObjectionPeriod = computed(() => clock.value < Date.parse(assembly.value!.certifiable_from ?? ''))
-const isCounted = computed(() => assembly.value?.agenda.every(({ passed }) => passed !== null))
-const secondarySteps = computed(() => {
-  const steps: Record<string, string[]> = {
-    convened: ['assembly.adjourn', 'assembly.cancel'],
-    open: canChangeAttendance.value && shortfall.value > 0 ? ['assembly.adjourn'] : [],
-    adjourned: ['assembly.reconvene', 'assembly.cancel'],
-    published: upheldObjectionId.value ? ['assembly.cancel'] : [],
-  }
-  return hasRole('committee') ? (steps[assembly.value!.state] ?? []) : []
-})
+const secondarySteps = computed(() => ['reconvene', 'adjourn', 'cancel'].filter(can).map(step => `assembly.${step}`))
 
 const reload = () => Promise.all([assemblyQuery.refresh(), recordQuery.refresh()])
+
+watch(
+  () => actions.value?.some(({ not_before }) => not_before && Date.parse(not_before) <= clock.value),
+  isDue => isDue && reload(),
+)
 
 async function onChanged() {
   openFormKey.value = ''
@@ -139,7 +133,7 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       </p>
       <AssemblyPrints v-if="record" :assembly="assembly" :record="record" :names="names" />
       <ErrorMessage v-else-if="recordQuery.error.value" :error="errorMessage(recordQuery.error.value)" />
-      <section v-if="canChangeAttendance && (hasRegister || assembly.state === 'convened')" class="next">
+      <section v-if="can('sign_in') && (hasRegister || assembly.state === 'convened')" class="next">
         <p class="quorum" role="status">
           <strong>{{ t.here(presentCount, assembly.entitled?.electorate) }}</strong>
           {{ shortfall > 0 ? t.missing(shortfall, assembly.entitled?.electorate) : t.enough }}
@@ -148,8 +142,9 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
           <summary>{{ assembly.state === 'convened' ? t.signIn : t.lateOrLeft }}</summary>
           <SignIn :assembly="assembly" :record="record" :names="names" :refresh="reload" />
         </details>
+        <p v-if="opensAt" class="day">{{ t.opensAt(formatDateTime(opensAt)) }}</p>
         <AppForm
-          v-if="assembly.state === 'convened'"
+          v-else-if="findAction('open')"
           :form="form"
           :action="submitOpening"
           :submit-label="t.open"
@@ -172,22 +167,23 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
           />
         </AppForm>
       </section>
-      <section v-else-if="isCounted && ['open', 'closed'].includes(assembly.state)" class="next">
+      <section v-else-if="can('close') || can('publish')" class="next">
         <p>{{ t.checkFirst }}</p>
         <button type="button" class="button main" :disabled="sending.busy" @click="publish">{{ t.publish }}</button>
       </section>
-      <section v-else-if="assembly.state === 'published'" class="next">
+      <section v-else-if="findAction('certify')" class="next">
         <p>{{ upheldObjectionId ? t.correctFirst : t.publishedUntil(formatDateTime(assembly.certifiable_from!)) }}</p>
+        <UnmetRequirements v-if="!upheldObjectionId && certifyLacks.length" :lacks="certifyLacks" />
         <button
           v-if="!upheldObjectionId"
           type="button"
           class="button main"
-          :disabled="sending.busy || isObjectionPeriod"
+          :disabled="sending.busy || !can('certify')"
           @click="certify"
         >
           {{ t.certify }}
         </button>
-        <details v-if="isObjectionPeriod">
+        <details v-if="can('object')">
           <summary>{{ t.inPerson }}</summary>
           <ObjectionForm :id="assemblyId" to="assembly" @taken="reload" />
         </details>
@@ -201,13 +197,14 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
             :key="point.point_id"
             :assembly="assembly"
             :point="point"
+            :actions="actions"
             :upheld-objection-id="upheldObjectionId"
             @changed="onChanged"
           />
         </ol>
       </section>
       <Appraisal :assembly="assembly" :refresh="reload" />
-      <Minutes v-if="record && hasMet" :assembly-id="assemblyId" :versions="record.minutes" :refresh="reload" />
+      <Minutes v-if="record && can('write_minutes')" :assembly-id="assemblyId" :versions="record.minutes" :refresh="reload" />
       <section v-if="assembly.objections.length">
         <h3>{{ t.objections }}</h3>
         <div v-for="objection in assembly.objections" :key="objection.objection_id" class="objection">
@@ -226,13 +223,13 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
             @done="onChanged"
             @cancel="openFormKey = ''"
           />
-          <button v-else type="button" class="button" @click="openFormKey = objection.objection_id">
+          <button v-else-if="can('answer_objection')" type="button" class="button" @click="openFormKey = objection.objection_id">
             {{ stepWords.steps[ANSWER_STEP] }}
           </button>
         </div>
       </section>
       <CorrectEntitled
-        v-if="record && assembly.state === 'convened' && hasRole('committee')"
+        v-if="record && can('correct_entitled')"
         :assembly="assembly"
         :members="record.members"
         @changed="onChanged"

@@ -10,6 +10,7 @@ import DistrictPhones from '../../../district/DistrictPhones.vue'
 import Letterhead from '../../../district/Letterhead.vue'
 import Closing from '../../../print/Closing.vue'
 import PrintOut from '../../../print/PrintOut.vue'
+import { localDay, toLocalDay } from '../../../time/calendar'
 import ActionMenu from '../../../ui/ActionMenu.vue'
 import PageLayout from '../../../ui/layout/PageLayout.vue'
 import CorrectionForm from './CorrectionForm.vue'
@@ -32,6 +33,10 @@ const menuSteps = computed(
       cancelled: {},
     })[props.matter.state],
 )
+const isRecordDue = computed(() => {
+  const { matter } = props
+  return !isConsultation(matter) && matter.state === 'announced' && toLocalDay(matter.held_at) <= localDay()
+})
 const toggleStep = (name: Step) => (openStep.value = openStep.value === name ? '' : name)
 /** The public page needs no account; answering a consultation does. */
 const publicPath = computed(
@@ -68,7 +73,7 @@ function onStepDone() {
     </label>
     <div class="wrap">
       <button
-        v-if="matter.state === 'announced'"
+        v-if="isRecordDue"
         type="button"
         class="button"
         :class="{ main: !openStep }"

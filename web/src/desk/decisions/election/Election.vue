@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { DecisionAction, VoteView } from '../../../api/types'
+import { allows } from '../../../decisions/actions'
 import Candidates from '../../../elections/round/Candidates.vue'
 import { t as mandateWords } from '../../../elections/mandates/words'
 import { hasRole } from '../../../session/session'
@@ -17,7 +18,7 @@ import { t } from './words'
 const props = defineProps<{ vote: VoteView; actions: DecisionAction[] }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const isAvailable = (step: string): boolean => props.actions.some(each => each.step === step && !each.lacks?.length)
+const isAvailable = (step: string): boolean => allows(props.actions, step)
 const isFinal = computed(() => ['certified', 'rejected'].includes(props.vote.state))
 /** A run-off is due, or an election missed its quorum and must be repeated. */
 const needsNextRound = computed(() =>

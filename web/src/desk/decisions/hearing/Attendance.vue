@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { HearingView } from '../../../api/types'
+import { isOpenTo } from '../../../decisions/actions'
 import CheckIn from './CheckIn.vue'
 import './hearing.css'
 import type { Participants } from './participants'
@@ -13,13 +14,13 @@ const emit = defineEmits<{ changed: [] }>()
 
 <template>
   <Registration
-    v-if="['registration', 'seats_locked'].includes(hearing.state)"
+    v-if="['registration', 'seats_locked', 'check_in'].includes(hearing.state) && !isOpenTo(hearing, 'check_in')"
     :hearing="hearing"
     :people="people.all"
     @changed="emit('changed')"
   />
   <CheckIn
-    v-else-if="['check_in', 'open'].includes(hearing.state)"
+    v-else-if="isOpenTo(hearing, 'check_in')"
     :hearing="hearing"
     :panel="people.panel"
     @changed="emit('changed')"

@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { useListQuery } from '../../../api/listQuery'
 import { url } from '../../../api/routes'
+import { isOpenTo } from '../../../decisions/actions'
 import { t as assemblyWords } from '../../../decisions/assembly/words'
 import { useChoice } from '../../../router/choice'
 import { account } from '../../../session/session'
@@ -22,7 +23,7 @@ const CounterVoteObjections = defineAsyncComponent(() => import('../CounterVoteO
 const hearingsQuery = useListQuery(url('/hearings', { community: account.value?.community }))
 const assembliesQuery = useListQuery(url('/assemblies', { community: account.value?.community }))
 const publishedAssemblies = computed(
-  () => assembliesQuery.data.value?.items.filter(({ state }) => state === 'published') ?? [],
+  () => assembliesQuery.data.value?.items.filter(each => isOpenTo(each, 'object')) ?? [],
 )
 const selectedAssembly = computed(() => publishedAssemblies.value.find(each => each.assembly_id === chosen.value))
 const votesQuery = useListQuery(url('/votes', { community: account.value?.community }), 100)

@@ -5,6 +5,7 @@ import { Problem } from '../../../api/call'
 import { api } from '../../../api/client'
 import { url } from '../../../api/routes'
 import type { HearingView, RegisterForHearing } from '../../../api/types'
+import { isOpenTo } from '../../../decisions/actions'
 import DepartureTag from '../../../decisions/departures/DepartureTag.vue'
 import PersonField from '../../../care/naming/PersonField.vue'
 import type { Resident } from '../../../care/naming/residents'
@@ -13,7 +14,6 @@ import AppForm from '../../../forms/AppForm.vue'
 import ChoiceField from '../../../forms/ChoiceField.vue'
 import { useForm } from '../../../forms/form'
 import SelectField from '../../../forms/SelectField.vue'
-import { useNow } from '../../../time/clock'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import type { Participant } from './participants'
 import { t } from './words'
@@ -30,10 +30,7 @@ const form = useForm<Partial<Pick<RegisterForHearing, 'capacity' | 'side'>>>({
 })
 const { values } = form
 const withdrawing = useAction()
-const clock = useNow()
-const isRegistrationOpen = computed(
-  () => props.hearing.state === 'registration' && clock.value < Date.parse(props.hearing.registration_until!),
-)
+const isRegistrationOpen = computed(() => isOpenTo(props.hearing, 'register'))
 
 function selectResident({ account, name, home, bornIn }: Resident) {
   applicant.value = { label: t.found(name, home, bornIn), identity: { person_id: account } }
