@@ -407,6 +407,9 @@ SENTENCES = {
     "that assembly has passed nothing yet; record its vote and close it": (
         "那次会议还没有通过任何议题，请先记录表决结果并闭会"
     ),
+    "voting has opened; ask the district to record this withdrawal": (
+        "投票已经开始，请区指导中心登记这位候选人退出"
+    ),
     "the district answers this": "这条异议由区里答复",
     "the election has been called; ask the district to record the new members": (
         "选举办法已经确定，改选后的成员请交区里登记"

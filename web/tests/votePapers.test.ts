@@ -50,9 +50,17 @@ test('a corrected notice of an election gives the latest reason', async () => {
 
 test('a candidate withdraws only after a confirmation', async () => {
   vi.stubGlobal('confirm', (text: string) => text.includes('李强'))
-  const { page, posts } = openAs('committee', Candidates, { vote: election, canWithdraw: true })
+  const { page, posts } = openAs('committee', Candidates, { vote: election, actions: [{ step: 'withdraw_candidate' }] })
   for (const button of page.querySelectorAll('button')) button.click()
   await posts(['/votes/v/candidates/withdrawals', { candidate: 'c1' }])
+})
+
+test('after the opening, a chair is offered the withdrawal of the dead candidate alone', () => {
+  const actions = [{ step: 'withdraw_candidate', only: ['c1'] }]
+  const { page } = openAs('resident', Candidates, { vote: election, actions })
+  expect([...page.querySelectorAll('button')].map(button => button.closest('li')!.textContent)).toEqual([
+    expect.stringContaining('李强'),
+  ])
 })
 
 test('a committee that holds no run-off confirms that seats stay empty', async () => {

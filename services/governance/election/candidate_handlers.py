@@ -17,7 +17,7 @@ from services.governance.election import mandates, naming
 from services.governance.reference.departures import refuse_dead
 from services.governance.roll.repository import Entries
 from services.governance.vote.box_repository import list_electors, outdate_lists
-from services.governance.vote.departed import list_standing, refuse_barred
+from services.governance.vote.departed import list_dead_candidates, list_standing, refuse_barred
 from services.governance.vote.mandate_repository import (
     MandateStore,
     RevokedMandates,
@@ -101,9 +101,9 @@ def withdraw_candidate(command: WithdrawCandidate, uow: UnitOfWork) -> VoteRecei
 
     Raises: UnknownVote, and the refusals of `naming.withdraw_candidate`.
     """
-    return save(
-        naming.withdraw_candidate(load_for_command(command, uow), command, uow.principal, now=uow.now), uow
-    )
+    vote = load_for_command(command, uow)
+    has_died = command.candidate in list_dead_candidates(uow.connection, vote)
+    return save(naming.withdraw_candidate(vote, command, uow.principal, has_died=has_died, now=uow.now), uow)
 
 
 def refuse_dead_candidates(before: Vote, after: Vote, uow: UnitOfWork) -> None:

@@ -55,11 +55,11 @@ def name_candidates(
         if each.account in holders:
             raise HoldsMandate(candidate=each.code)
     options = tuple(each.code for each in candidates)
-    return apply_row(vote, row, candidates=candidates, options=options)
+    return apply_row(vote, row, candidates=candidates, options=options, withdrawn=())
 
 
 def withdraw_candidate(
-    vote: Vote, command: WithdrawCandidate, principal: Principal, *, now: datetime
+    vote: Vote, command: WithdrawCandidate, principal: Principal, *, has_died: bool = False, now: datetime
 ) -> StepOutcome:
     """候选人退出: withdraw a candidate.
 
@@ -69,13 +69,13 @@ def withdraw_candidate(
 
     Raises: Forbidden, IllegalTransition, NoElection, Invalid.
     """
-    row = check_step(vote, Step.WITHDRAW_CANDIDATE, principal, now=now)
+    row = check_step(vote, Step.WITHDRAW_CANDIDATE, principal, now=now, has_died=has_died)
     others = tuple(each for each in vote.candidates if each.code != command.candidate)
     standing = {each.code for each in vote.candidates} | {each.code for each in vote.winners}
     if command.candidate not in standing - {*vote.withdrawn}:
         raise Invalid("nobody stands under this code", field="candidate")
     is_printed = vote.has_boxes or bool(vote.posts)
-    if vote.state is State.NOTICED and not is_printed and len(others) > vote.seats:
+    if vote.state in (State.ROLL_FROZEN, State.NOTICED) and not is_printed and len(others) > vote.seats:
         return apply_row(vote, row, candidates=others, options=tuple(each.code for each in others))
     return apply_row(vote, row, withdrawn=(*vote.withdrawn, command.candidate))
 

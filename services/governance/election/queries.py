@@ -87,6 +87,7 @@ def get_election_desk(
                 nominators=each.nominators,
             )
             for each in (held[-1].nominees if held else ())
+            if each.code not in held[-1].withdrawn
         ),
     )
 

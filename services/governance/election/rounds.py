@@ -235,7 +235,8 @@ def _build_ballot_fields(slate: tuple[Nominee, ...]) -> dict[str, object]:
         Candidate(code=each.code, name=each.name, account=each.account, nominated_by=each.nominated_by)
         for each in slate
     )
-    return {"slate": slate, "candidates": candidates, "options": tuple(each.code for each in slate)}
+    options = tuple(each.code for each in slate)
+    return {"slate": slate, "candidates": candidates, "options": options, "withdrawn": ()}
 
 
 def list_valid_rounds(rounds: Sequence[Vote]) -> list[Vote]:

@@ -54,6 +54,7 @@ class VoteContext(NamedTuple):
     complaints: ObjectionCounts = ObjectionCounts()
     boxes: int = 0
     settled_boxes: int = 0
+    dead_candidates: tuple[str, ...] = ()
 
 
 def find_next_step(vote: Vote, context: VoteContext) -> str | None:
@@ -113,6 +114,8 @@ def _build_action_if_allowed(
     refusals = VOTE.refusals(vote.state, step, facts)
     if refusals is None or any(isinstance(each, AlreadyResolved) for each in refusals):
         return None
+    if step is Step.WITHDRAW_CANDIDATE and any(isinstance(each, Forbidden) for each in refusals):
+        return DecisionAction(step=step, only=context.dead_candidates) if context.dead_candidates else None
     if step is Step.FINISH_COUNT and context.settled != context.handed_in:
         refusals.append(SlipsMissing(handed_in=context.handed_in, settled=context.settled))
     objections = _get_blocking_objections(step, context)

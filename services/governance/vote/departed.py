@@ -91,6 +91,14 @@ def list_standing(vote: Vote) -> dict[UUID, str]:
     return {each.account: each.name for each in named if each.code not in vote.withdrawn}
 
 
+def list_dead_candidates(connection: Connection, vote: Vote) -> tuple[str, ...]:
+    """Return the codes of the standing candidates who have died, without the winners of a published result."""
+    won = {each.code for each in vote.winners} if vote.published_at else set()
+    codes = {each.account: each.code for each in vote.candidates if each.code not in {*won, *vote.withdrawn}}
+    gone = find_gone(connection, vote, codes)
+    return tuple(code for key, code in codes.items() if gone.get(key) is Departure.DIED)
+
+
 def list_open_mandates(connection: Connection, vote: Vote) -> list[Mandate]:
     """Return the mandates with which a ballot is still to be cast."""
     is_ahead = vote.state is State.ROLL_FROZEN or vote.state in CASTING

@@ -5,9 +5,10 @@ Each docstring states a condition. A `require_` guard raises a refusal if it doe
 
 from datetime import timedelta
 
-from chassis.refusal import Conflict
+from chassis.refusal import Conflict, Forbidden
 from contracts.governance.views.elections import ELECTING, Office
 from contracts.governance.views.rules import Subject
+from contracts.vocabulary import Role
 from services.governance.vote.errors import (
     NoCandidates,
     NoElection,
@@ -62,6 +63,12 @@ def require_election(facts: GuardInput) -> None:
 def is_round(facts: GuardInput) -> bool:
     """The vote is a round in the election of a whole committee."""
     return facts.is_round
+
+
+def require_district_or_death(facts: GuardInput) -> None:
+    """The district withdraws the candidate, or they have died and are no winner. Raises: Forbidden."""
+    if facts.by != Role.DISPATCHER and not facts.has_died:
+        raise Forbidden("voting has opened; ask the district to record this withdrawal")
 
 
 def is_outdated(facts: GuardInput) -> bool:

@@ -98,6 +98,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     have_polls_opened: bool = False
     items: int = 0
     is_round: bool = False
+    has_died: bool = False
     is_outdated: bool = False
     complaint_upheld_at: datetime | None = None
     shares_roll: bool = False

@@ -169,12 +169,14 @@ TABLE: tuple[Row, ...] = (
     *list[Row](command(state, Step.REVOKE_MANDATE, state, _COMMITTEE | _CLERK | _RESIDENT,
                        guard=(election_guards.require_mandate_unused, election_guards.require_polls_not_open))
                for state in (State.ROLL_FROZEN, State.NOTICED, State.OPEN, State.EXTENDED)),
-    command(State.NOTICED, Step.WITHDRAW_CANDIDATE, State.NOTICED, _COMMITTEE,
-            guard=(election_guards.require_election,)),
-    # Once a round has opened, no single member of its election committee may take a winner out of it.
+    *list[Row](command(state, Step.WITHDRAW_CANDIDATE, state, _COMMITTEE,
+                       guard=(election_guards.require_election,))
+               for state in (State.ROLL_FROZEN, State.NOTICED)),
+    # Once a round has opened, no single member of its election committee may take a living candidate out.
     *list[Row](row for state in (State.OPEN, State.EXTENDED, State.CLOSED, State.COUNTING, State.PRELIMINARY,
                                  State.PUBLISHED) for row in (
-        command(state, Step.WITHDRAW_CANDIDATE, state, _DISPATCHER, when=election_guards.is_round),
+        command(state, Step.WITHDRAW_CANDIDATE, state, _COMMITTEE | _DISPATCHER,
+                when=election_guards.is_round, guard=(election_guards.require_district_or_death,)),
         command(state, Step.WITHDRAW_CANDIDATE, state, _COMMITTEE,
                 guard=(election_guards.require_election,)))),
     command(State.ROLL_FROZEN, Step.GIVE_NOTICE, State.NOTICED, _COMMITTEE,

@@ -48,7 +48,7 @@ from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
 from services.governance.vote.actions import VoteContext, find_next_step, list_actions, list_open_steps
 from services.governance.vote.box_repository import find_polling
-from services.governance.vote.departed import list_departed
+from services.governance.vote.departed import list_dead_candidates, list_departed
 from services.governance.vote.drafting import list_doubted_subjects, match_subjects
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import State
@@ -182,6 +182,7 @@ def _load_context(connection: sa.Connection, vote: Vote) -> VoteContext:
         complaints=objected.get(About.CONDUCT, ObjectionCounts()),
         boxes=0 if polling is None else len(polling.counted),
         settled_boxes=0 if polling is None else len(polling.sheets),
+        dead_candidates=list_dead_candidates(connection, vote),
         **read_progress(connection, vote.id)._asdict(),
     )
 

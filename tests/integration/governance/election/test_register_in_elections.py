@@ -11,11 +11,11 @@ from contracts.governance.commands import votes
 from contracts.governance.commands.elections import WithdrawCandidate
 from contracts.governance.commands.paper import CorrectHandIn
 from contracts.governance.election_queries import GetElectionDesk
-from contracts.governance.queries import ListEntitlements, ListMandates
+from contracts.governance.queries import ListEntitlements, ListMandates, ListVoteActions
 from contracts.registry.views.electors import Housemates
 from services.governance.election.mandate_queries import list_mandates
 from services.governance.election.queries import get_election_desk
-from services.governance.vote.queries import list_entitlements
+from services.governance.vote.queries import list_entitlements, list_vote_actions
 from tests.integration.governance.election.test_committee_elections import events, hold_run_off, published_tie
 from tests.integration.governance.test_departures import (
     an_election,
@@ -247,6 +247,43 @@ def test_an_election_whose_winners_are_all_gone_is_called_off(database):
         change(database, person(number), Change.DEATH)
     assert "call the election off" in take_office(database, *winners)["detail"]
     assert "code" not in take(database, commands.CallOffElection, by=DISTRICT, reason="无人就职")
+
+
+def find_withdrawal(database):
+    actions = list_vote_actions(database, CHAIR, ListVoteActions(vote_id=FIRST)).actions
+    return next((each for each in actions if each.step == "withdraw_candidate"), None)
+
+
+def test_a_chair_withdraws_a_dead_candidate_before_the_notice_and_can_name_another(database):
+    frozen(database)
+    election.nominate(database)
+    change(database, person(17), Change.DEATH)
+    assert flagged(desk(database)) == [("选民17", "candidate", "died")]
+    assert find_withdrawal(database)
+    assert lead(database, WithdrawCandidate, candidate="c08")["state"] == "roll_frozen"
+    assert (flagged(desk(database)), len(desk(database).candidates)) == ([], 7)
+    # The new candidate gets the code of the one who withdrew.
+    election.nominate(database, (*range(10, 17), 18))
+    assert desk(database).candidates[-1].name == "选民18"
+
+
+def test_once_voting_has_opened_a_chair_withdraws_only_the_dead(database):
+    election.prepare(database)
+    assert find_withdrawal(database) is None
+    change(database, person(16), Change.MOVE_AWAY)
+    change(database, person(17), Change.DEATH)
+    assert find_withdrawal(database).only == ("c08",)
+    assert "ask the district" in lead(database, WithdrawCandidate, candidate="c07")["detail"]
+    assert lead(database, WithdrawCandidate, candidate="c08")["state"] == "open"
+    assert flagged(desk(database)) == [("选民16", "candidate", "moved_away")]
+
+
+def test_a_chair_withdraws_a_dead_loser_but_no_dead_winner(database):
+    published_tie(database)
+    for number in (10, 11):
+        change(database, person(number), Change.DEATH)
+    assert find_withdrawal(database).only == ("c02",)
+    assert lead(database, WithdrawCandidate, candidate="c01")["code"] == "forbidden"
 
 
 def test_a_winner_who_withdraws_is_published_with_the_empty_seat(database):

@@ -3,14 +3,15 @@ import { computed } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
-import type { CandidateView, VoteView } from '../../api/types'
+import type { CandidateView, DecisionAction, VoteView } from '../../api/types'
+import { allows } from '../../decisions/actions'
 import '../../decisions/decisions.css'
 import { paperParts } from '../../decisions/boxes/paper'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
-/** The candidates of a vote by post. With `canWithdraw`, a candidate's withdrawal can be recorded. */
-const props = defineProps<{ vote: VoteView; canWithdraw: boolean }>()
+/** The candidates of a vote by post. The reader's `actions` say whose withdrawal they can record. */
+const props = defineProps<{ vote: VoteView; actions: DecisionAction[] | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 
 const parts = computed(() =>
@@ -45,7 +46,7 @@ async function withdraw({ code, name }: CandidateView) {
             <strong>{{ each.name }}</strong>
             <span class="soft">{{ describe(each) }}</span>
             <button
-              v-if="canWithdraw && !each.withdrawn"
+              v-if="!each.withdrawn && allows(actions, 'withdraw_candidate', each.code)"
               type="button"
               class="button plain at-end"
               :disabled="sending.busy"

@@ -52,6 +52,9 @@ const handlesMandates = computed(
     vote.value.roll_kind !== 'representatives' &&
     (acceptsMandates(vote.value) || vote.value.state === 'open'),
 )
+const isWithdrawalDue = computed(
+  () => canTake(props.round, 'withdraw_candidate') && !!props.election.departed?.some(each => each.named_as === 'candidate'),
+)
 const noticeCorrection = computed(() => findAction(props.round, 'correct_notice'))
 const changed = () => emit('changed')
 </script>
@@ -90,8 +93,8 @@ const changed = () => emit('changed')
     </div>
     <RoundObjections :election="election" :round="round" :is-clerk="isClerk" @changed="changed" />
     <div v-if="!isVoid">
-      <Fold v-if="vote.candidates.length" :label="t.candidates" :open="!isOfficial && !vote.outcome">
-        <Candidates :vote="vote" :can-withdraw="canTake(round, 'withdraw_candidate')" @changed="changed" />
+      <Fold v-if="vote.candidates.length" :key="`candidates ${isWithdrawalDue}`" :label="t.candidates" :open="isWithdrawalDue || (!isOfficial && !vote.outcome)">
+        <Candidates :vote="vote" :actions="round.workflow?.actions" @changed="changed" />
       </Fold>
       <Fold v-if="handlesMandates" :label="mandateWords.mandates">
         <Mandates :vote="vote" @changed="changed" />

@@ -64,7 +64,7 @@ function finishNomination() {
     <Winners v-if="isFinal" :vote="vote" />
     <NextRoundForm v-if="needsNextRound && hasRole('committee')" :vote="vote" @started="emit('changed')" />
     <template v-if="vote.candidates.length && !isFinal">
-      <Candidates :vote="vote" :can-withdraw="isAvailable('withdraw_candidate')" @changed="emit('changed')" />
+      <Candidates :vote="vote" :actions="actions" @changed="emit('changed')" />
       <div v-if="isAvailable('name_candidates') && !isEditingCandidates && vote.subject === 'election'">
         <button type="button" class="button" @click="isEditingCandidates = true">{{ t.correct }}</button>
       </div>
