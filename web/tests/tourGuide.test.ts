@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import type { DemoLogin } from '../src/api/types'
 import DemoBar from '../src/demo/DemoBar.vue'
+import { isInHandset } from '../src/demo/handset'
 import { stage, tour } from '../src/demo/progress'
 import { switchTo } from '../src/demo/roles'
 import type { Stage } from '../src/demo/stage'
@@ -96,4 +97,14 @@ test.each([
 ])('the day of a %s begins at %s', (role, home) => {
   account.value = { roles: [role] } as typeof account.value
   expect(findHome()).toBe(home)
+})
+
+test.each([
+  ['/decide', true],
+  ['/elections/e', false],
+  ['/count/v', false],
+])('a resident sees %s in the outline of a phone: %s', (address, isOutlined) => {
+  account.value = { roles: ['resident'] } as typeof account.value
+  navigate(address)
+  expect(isInHandset.value).toBe(isOutlined)
 })

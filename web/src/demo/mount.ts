@@ -1,8 +1,7 @@
 import { createApp, watchEffect } from 'vue'
-import { hasDesk } from '../router/router'
-import { account } from '../session/session'
 import './demo.css'
 import DemoBar from './DemoBar.vue'
+import { isInHandset } from './handset'
 import { useExamplePosition } from './position'
 
 const root = document.documentElement
@@ -25,7 +24,7 @@ function observeBar(): void {
 new MutationObserver(observeBar).observe(host, { childList: true })
 observeBar()
 
-watchEffect(() => root.classList.toggle('handset', !!account.value && !hasDesk.value))
+watchEffect(() => root.classList.toggle('handset', isInHandset.value))
 
 // Inside the phone's outline the page scrolls, not the window.
 const scrollWindow = window.scrollTo.bind(window)
