@@ -13,5 +13,8 @@ def with_concerned(vote: VoteView) -> VoteView:
     if not vote.places:
         return vote
     found = send_query(NamePlaces(codes=vote.places))
-    named = (ConcernedPlace(code=each.code, name_zh=each.name_zh, name_en=each.name_en, grid=each.grid) for each in found)
+    named = (
+        ConcernedPlace(code=each.code, name_zh=each.name_zh, name_en=each.name_en, grid=each.grid)
+        for each in found
+    )
     return msgspec.structs.replace(vote, concerned=tuple(named))

@@ -50,7 +50,8 @@ const SOURCES = {
     return shown
   },
   async smallHearing(id: string, topic_id: string, grids: string[]) {
-    const hearing = { small_hearing_id: id, topic_id, places: grids.map(grid => ({ grid })), heard: '', agreement: '' }
+    const record = { attended: 14, heard: '路灯不亮。', agreement: '' }
+    const hearing = { ...record, small_hearing_id: id, topic_id, places: grids.map(grid => ({ grid })) }
     const shown = openAs('committee', RecordForm, { hearing }, TOPICS)
     await shown.press('添加一项')
     return shown
@@ -74,7 +75,7 @@ test.each([
   ['smallHearing', 'raised', ['g3', 'g3'], 'g3'],
   ['vote', 'raised', [], 'g2'],
   ['vote', 'plain', ['g3'], 'g3'],
-] as const)('the work of a %s on a %s topic about %o goes to %s', async (source, topic, grids, grid) => {
+] as const)('the work of the %s on a %s topic about %o goes to %s', async (source, topic, grids, grid) => {
   const { page } = await SOURCES[source](crypto.randomUUID(), topic, [...grids])
   await waitFor(() => expect(gridIn(page)).toBe(grid))
 })
@@ -85,7 +86,7 @@ test.each([
   ['hearing', 'plain', []],
   ['smallHearing', 'plain', ['g1', 'g3']],
   ['vote', 'plain', []],
-] as const)('the form of a %s on a %s topic about %o asks where the work is', async (source, topic, grids) => {
+] as const)('the form of the %s on a %s topic about %o asks where the work is', async (source, topic, grids) => {
   const { page, fill, says } = await SOURCES[source](crypto.randomUUID(), topic, [...grids])
   await fill('要办的事', '修好路灯。')
   page.querySelector('fieldset select')!.closest('form')!.dispatchEvent(new Event('submit'))

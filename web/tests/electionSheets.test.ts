@@ -186,7 +186,10 @@ test.each([
 
 test('the district is told that the election committee sees only its answer to an objection', async () => {
   const objections = [{ objection_id: 'o', about: 'result', raised_at: noticed.closes_at }]
-  const { page, says } = openAs('committee', Objections, { vote: { ...published, objections }, workflow: { actions: [{ step: 'answer_objection' }] } })
+  const { page, says } = openAs('committee', Objections, {
+    vote: { ...published, objections },
+    workflow: { actions: [{ step: 'answer_objection' }] },
+  })
   account.value = { ...account.value!, roles: ['dispatcher'] }
   ;(await within(page).button('答复异议')).click()
   await says('请写明重新清点哪个票箱')

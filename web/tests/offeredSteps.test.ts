@@ -17,7 +17,7 @@ afterEach(() => vi.dynamicImportSettled())
 
 const at = (days: number) => `${localDay(days)}T23:59:00+08:00`
 const enabledButtons = (page: Element) =>
-  [...page.querySelectorAll('button:enabled')].map(button => button.textContent.trim())
+  [...page.querySelectorAll('button:not([disabled])')].map(button => button.textContent.trim())
 
 test.each([
   ['convened', [{ step: 'sign_in' }, { step: 'open', not_before: at(2) }], '起可以宣布开会', '宣布开会', false],

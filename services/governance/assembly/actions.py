@@ -19,7 +19,9 @@ _LATE_ENOUGH = datetime.max.replace(tzinfo=UTC)
 def list_actions(assembly: Assembly, by: Role, *, now: datetime) -> tuple[DecisionAction, ...]:
     """Return the steps available to a role, in table order. An appraisal has a screen of its own."""
     upheld = next((each for each in assembly.objections if each.id in assembly.uncorrected), None)
-    facts = GuardInput(by=by, now=now, assembly=assembly, held_at=_LATE_ENOUGH, objection=upheld, further=True)
+    facts = GuardInput(
+        by=by, now=now, assembly=assembly, held_at=_LATE_ENOUGH, objection=upheld, further=True
+    )
     steps = (step for step in ASSEMBLY.commands_in(assembly.state) if step is not Step.APPRAISE)
     return tuple(action for step in steps if (action := _build_action_if_allowed(step, facts)))
 

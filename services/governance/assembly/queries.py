@@ -55,7 +55,11 @@ def get_assembly_record(database: Database, principal: Principal, query: GetAsse
         present = tuple(each.person_id for each in list_sign_ins(connection, found))
         departures = find_departed_members(connection, found) or UNSET
     return AssemblyRecord(
-        members=found.members, signed_in=present, minutes=found.minutes, departures=departures, actions=actions
+        members=found.members,
+        signed_in=present,
+        minutes=found.minutes,
+        departures=departures,
+        actions=actions,
     )
 
 

@@ -22,7 +22,9 @@ from services.governance.assembly.repository import Assemblies
 from services.governance.decided_work import reads as work_reads
 from services.governance.paging import CURSORS, Cursor
 
-_ALIKE = tuple(name for name in AssemblySummary.__struct_fields__ if name not in {"assembly_id", "open_steps"})
+_ALIKE = tuple(
+    name for name in AssemblySummary.__struct_fields__ if name not in {"assembly_id", "open_steps"}
+)
 _OF_POINT = tuple(
     name for name in PointView.__struct_fields__ if name not in {"point_id", "doubted_subjects"}
 )
@@ -38,7 +40,8 @@ def read_page(
     found, now = Assemblies.fetch(connection, query), cell_now(connection)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.convened_at, last.id))
     return AssemblyPage(
-        items=tuple(AssemblySummary(**_get_summary_fields(each, now)) for each in items), next_cursor=next_cursor
+        items=tuple(AssemblySummary(**_get_summary_fields(each, now)) for each in items),
+        next_cursor=next_cursor,
     )
 
 

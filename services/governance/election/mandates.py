@@ -13,7 +13,7 @@ import msgspec
 
 from chassis.folding import fold_name
 from chassis.principal import Principal
-from chassis.refusal import NotFound
+from chassis.refusal import Conflict, NotFound
 from contracts.governance.commands.elections import GiveMandate, RevokeMandate
 from contracts.governance.views.rules import DecisionRule, Electorate
 from services.governance.authority import require_account

@@ -60,12 +60,7 @@ _OF_ONE_PERSON = frozenset(
         Step.ANSWER_OPINION,
     }
 )
-_LISTED_APART = (
-    Step.REGISTER,
-    Step.WITHDRAW,
-    Step.CHECK_IN,
-    Step.RECORD_OPINION,
-    Step.ANSWER_OPINION)
+_LISTED_APART = (Step.REGISTER, Step.WITHDRAW, Step.CHECK_IN, Step.RECORD_OPINION, Step.ANSWER_OPINION)
 _VALUE = "-"
 
 

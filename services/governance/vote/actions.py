@@ -89,7 +89,9 @@ def list_actions(
 def list_open_steps(vote: Vote, roll: Roll | None, *, now: datetime) -> tuple[str, ...]:
     """Return the steps that residents can take now, by themselves or at the window."""
     facts = build_guard_input(vote, by=By.RESIDENT, now=now, roll=roll)
-    return tuple(step for step in VOTE.commands_in(vote.state) if VOTE.refusals(vote.state, step, facts) == [])
+    return tuple(
+        step for step in VOTE.commands_in(vote.state) if VOTE.refusals(vote.state, step, facts) == []
+    )
 
 
 def _build_announce_action(context: VoteContext) -> DecisionAction:

@@ -67,7 +67,7 @@ def is_round(facts: GuardInput) -> bool:
 
 def require_district_or_death(facts: GuardInput) -> None:
     """The district withdraws the candidate, or they have died and are no winner. Raises: Forbidden."""
-    if facts.by != Role.DISPATCHER and not facts.has_died:
+    if facts.by == Role.COMMITTEE and not facts.has_died:
         raise Forbidden("voting has opened; ask the district to record this withdrawal")
 
 

@@ -35,7 +35,10 @@ const possibleFrom = computed(() => {
 })
 const isRoundDue = computed(() => ['run_off', 'repetition'].includes(step.value))
 const mayTakeOffice = computed(
-  () => props.election.stage === 'decided' && props.election.winners.length > 0 && (props.election.presides || hasRole('dispatcher')),
+  () =>
+    props.election.stage === 'decided' &&
+    props.election.winners.length > 0 &&
+    (props.election.presides || hasRole('dispatcher')),
 )
 const doubtful = computed(() => listDoubtful(props.election))
 const goToBoxes = () => document.querySelector('[data-to-recount]')?.scrollIntoView()

@@ -115,7 +115,9 @@ def timed(vote: Vote, _: Principal, now: datetime) -> None:
 
 Move = Callable[[Vote, Principal, datetime], object]
 MOVES: dict[Step, Move] = {
-    Step.DRAFT: lambda _, who, now: drafts.draft(drafting(), who, community="c01", before=RelatedVotes(), now=now),
+    Step.DRAFT: lambda _, who, now: drafts.draft(
+        drafting(), who, community="c01", before=RelatedVotes(), now=now
+    ),
     Step.EDIT: lambda vote, who, now: drafts.edit(
         vote,
         msgspec.convert({**msgspec.to_builtins(drafting()), "title": "建设托儿所"}, asks.EditDraft),
@@ -134,7 +136,9 @@ MOVES: dict[Step, Move] = {
         vote, a_roll(fault="root"), asks.RequestRoll(**IT, as_of=AS_OF), who, now=now
     ),
     Step.ROLL_ANSWERED: answered,
-    Step.OBJECT: lambda vote, who, now: results.object_to(vote, a_roll(), OBJECTING, who, elector=False, now=now),
+    Step.OBJECT: lambda vote, who, now: results.object_to(
+        vote, a_roll(), OBJECTING, who, elector=False, now=now
+    ),
     Step.ANSWER_OBJECTION: lambda vote, who, now: results.answer_objection(
         vote, OBJECTION, asks.AnswerObjection(**ANSWER, upheld=vote.void_reason is not None), who, now=now
     ),
@@ -184,7 +188,9 @@ MOVES: dict[Step, Move] = {
         now=now,
     ),
     Step.ADD_WORK: lambda vote, who, now: results.add_work(vote, who, now=now),
-    Step.VOID: lambda vote, who, now: results.void(vote, asks.VoidVote(**IT, reason="程序有误"), who, now=now),
+    Step.VOID: lambda vote, who, now: results.void(
+        vote, asks.VoidVote(**IT, reason="程序有误"), who, now=now
+    ),
 }
 OPENED = (
     State.OPEN,

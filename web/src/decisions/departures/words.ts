@@ -13,7 +13,8 @@ const zh = {
   title: '已去世或迁出的人员',
   namedAs: { candidate: '候选人', winner: '当选人', giver: '委托人', holder: '受委托人', presiding: '选举委员会成员' },
   advice: {
-    candidate: '如不再参选，请登记候选人退出。居委会选举开始投票后，选举委员会只能登记已去世的人，其他人由区指导中心登记。',
+    candidate:
+      '如不再参选，请登记候选人退出。居委会选举开始投票后，选举委员会只能登记已去世的人，其他人由区指导中心登记。',
     winner: '请报区指导中心。已去世的不能就职，名额空缺。',
     giver: '这份委托不能再使用，请撤回委托。',
     holder: '请撤回委托。委托人可以亲自投票，或在投票开始前另行委托。',
@@ -52,7 +53,8 @@ const en: typeof zh = {
     presiding: 'Election committee',
   },
   advice: {
-    candidate: 'If they no longer stand, record their withdrawal. Once voting for a committee has opened, its election committee records only the dead, and the district the others.',
+    candidate:
+      'If they no longer stand, record their withdrawal. Once voting for a committee has opened, its election committee records only the dead, and the district the others.',
     winner: 'Tell the district. The seat of somebody who has died stays empty.',
     giver: 'The mandate can no longer be used. Please revoke it.',
     holder: 'Please revoke the mandate. Its giver can vote in person, or name another proxy before voting begins.',

@@ -35,7 +35,7 @@ const objections = computed<(AnsweredObjection & Partial<ObjectionView>)[]>(() =
 })
 const mayAnswer = ({ about }: AnsweredObjection): boolean =>
   allows(props.workflow?.actions, 'answer_objection') &&
-  ({ committee: hasRole('committee'), electionCommittee: props.presides, district: hasRole('dispatcher') })[
+  { committee: hasRole('committee'), electionCommittee: props.presides, district: hasRole('dispatcher') }[
     answererOf(props.vote, about)
   ]
 const answeringId = ref('')

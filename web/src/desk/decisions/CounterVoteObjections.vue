@@ -27,7 +27,12 @@ const objectionDeadline = computed(() =>
       {{ assemblyWords.objectUntil(formatDateTime(objectionDeadline)) }}
       <a :href="`/public/votes/${voteId}`" target="_blank">{{ assemblyWords.publicPage }}</a>
     </p>
-    <ObjectionForm v-if="isOpenTo(vote, 'object')" :id="voteId" :to="vote.published_at ? 'result' : 'roll'" @taken="voteQuery.refresh()" />
+    <ObjectionForm
+      v-if="isOpenTo(vote, 'object')"
+      :id="voteId"
+      :to="vote.published_at ? 'result' : 'roll'"
+      @taken="voteQuery.refresh()"
+    />
     <Objections :vote="vote" />
   </PageLayout>
 </template>

@@ -53,7 +53,9 @@ const handlesMandates = computed(
     (acceptsMandates(vote.value) || vote.value.state === 'open'),
 )
 const isWithdrawalDue = computed(
-  () => canTake(props.round, 'withdraw_candidate') && !!props.election.departed?.some(each => each.named_as === 'candidate'),
+  () =>
+    canTake(props.round, 'withdraw_candidate') &&
+    !!props.election.departed?.some(each => each.named_as === 'candidate'),
 )
 const noticeCorrection = computed(() => findAction(props.round, 'correct_notice'))
 const changed = () => emit('changed')
@@ -93,7 +95,12 @@ const changed = () => emit('changed')
     </div>
     <RoundObjections :election="election" :round="round" :is-clerk="isClerk" @changed="changed" />
     <div v-if="!isVoid">
-      <Fold v-if="vote.candidates.length" :key="`candidates ${isWithdrawalDue}`" :label="t.candidates" :open="isWithdrawalDue || (!isOfficial && !vote.outcome)">
+      <Fold
+        v-if="vote.candidates.length"
+        :key="`candidates ${isWithdrawalDue}`"
+        :label="t.candidates"
+        :open="isWithdrawalDue || (!isOfficial && !vote.outcome)"
+      >
         <Candidates :vote="vote" :actions="round.workflow?.actions" @changed="changed" />
       </Fold>
       <Fold v-if="handlesMandates" :label="mandateWords.mandates">
@@ -107,7 +114,11 @@ const changed = () => emit('changed')
       >
         <RoundRoll :election="election" :round="round" :step="step" :is-clerk="isClerk" @changed="changed" />
       </Fold>
-      <Fold v-if="isCorrectable && vote.candidates.length && canTake(round, 'name_candidates')" :key="vote.version" :label="t.correctCandidates">
+      <Fold
+        v-if="isCorrectable && vote.candidates.length && canTake(round, 'name_candidates')"
+        :key="vote.version"
+        :label="t.correctCandidates"
+      >
         <CandidatesForm :election="election" :vote="vote" @done="changed" />
       </Fold>
       <Fold v-if="isCorrectable" :key="`posts ${vote.version}`" :label="t.correctPosts">

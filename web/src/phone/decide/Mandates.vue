@@ -31,7 +31,13 @@ async function revoke(giver: string) {
       <p>
         <strong>{{ t.mandate(giver_name, holder_name) }}</strong>
       </p>
-      <button v-if="isOpenTo(vote, 'revoke_mandate')" type="button" class="button" :disabled="sending.busy" @click="revoke(giver)">
+      <button
+        v-if="isOpenTo(vote, 'revoke_mandate')"
+        type="button"
+        class="button"
+        :disabled="sending.busy"
+        @click="revoke(giver)"
+      >
         {{ t.retractMandate }}
       </button>
     </template>

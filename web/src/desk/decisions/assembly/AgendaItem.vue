@@ -14,14 +14,21 @@ import { percentOfPresent } from './quorum'
 import { workOrderText } from './sentences'
 
 /** An agenda item (`point`), its result and next step. An upheld objection lets a published count be corrected. */
-const props = defineProps<{ assembly: AssemblyView; point: PointView; actions: DecisionAction[] | undefined; upheldObjectionId: string | undefined }>()
+const props = defineProps<{
+  assembly: AssemblyView
+  point: PointView
+  actions: DecisionAction[] | undefined
+  upheldObjectionId: string | undefined
+}>()
 const emit = defineEmits<{ changed: [] }>()
 const isFormOpen = ref(false)
 const suggestCategory = useCategorySuggestion()
 
 const work = computed(() => props.assembly.work.filter(each => each.origin_id === props.point.point_id))
 const nextStep = computed(() => {
-  const step = ['count_hands', 'correct_hands', 'dispatch'].find(each => allows(props.actions, each, props.point.point_id))
+  const step = ['count_hands', 'correct_hands', 'dispatch'].find(each =>
+    allows(props.actions, each, props.point.point_id),
+  )
   return step ? `assembly.${step}` : ''
 })
 const needsDispatch = computed(() => nextStep.value === 'assembly.dispatch' && !work.value.length)

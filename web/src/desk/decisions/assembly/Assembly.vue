@@ -204,7 +204,12 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
         </ol>
       </section>
       <Appraisal :assembly="assembly" :refresh="reload" />
-      <Minutes v-if="record && can('write_minutes')" :assembly-id="assemblyId" :versions="record.minutes" :refresh="reload" />
+      <Minutes
+        v-if="record && can('write_minutes')"
+        :assembly-id="assemblyId"
+        :versions="record.minutes"
+        :refresh="reload"
+      />
       <section v-if="assembly.objections.length">
         <h3>{{ t.objections }}</h3>
         <div v-for="objection in assembly.objections" :key="objection.objection_id" class="objection">
@@ -223,7 +228,12 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
             @done="onChanged"
             @cancel="openFormKey = ''"
           />
-          <button v-else-if="can('answer_objection')" type="button" class="button" @click="openFormKey = objection.objection_id">
+          <button
+            v-else-if="can('answer_objection')"
+            type="button"
+            class="button"
+            @click="openFormKey = objection.objection_id"
+          >
             {{ stepWords.steps[ANSWER_STEP] }}
           </button>
         </div>
