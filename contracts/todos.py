@@ -75,6 +75,7 @@ class TodoKind(StrEnum):
     COMMITTEE_HANDOVER = "committee_handover"  # 工作移交: the new committee has yet to receive `count` items
     COMMITTEE_SUPERVISORS = "committee_supervisors"  # an assembly has yet to choose the term's supervisors
     COMMITTEE_APPRAISAL = "committee_appraisal"  # 民主评议: the yearly appraisal is due
+    COMMITTEE_ENDING = "committee_ending"  # 确认离任: the end of a post waits for a second person
     # The operator's.
     SETUP = "setup"  # 开通: the checklist is unfinished
     VACANT_CENTRE = "vacant_centre"  # the subject is a community that has other staff, but no clerk

@@ -76,6 +76,21 @@ SENTENCES = {
     "a recall is put to those who elected the member; choose the form of that election": (
         "罢免须按该成员当选时的选举方式投票，请选择那次选举的方式"
     ),
+    "the end of this post is recorded already; it waits for a second person": (
+        "这位成员的离任已经登记，正等待另一人确认"
+    ),
+    "nothing waits to be confirmed for this post; reload the page": (
+        "这位成员没有待确认的离任登记，请刷新页面"
+    ),
+    "a second person confirms this; ask a supervisor or somebody else at the district": (
+        "须由登记人以外的人确认，请找监督委员会成员或区里的其他人员"
+    ),
+    "you cannot reject this; ask the supervisors or the district to correct it": (
+        "您不能撤销这项登记，请居务监督委员会或区指导中心更正"
+    ),
+    "this account holds an elected post; ask a dispatcher to record the departure first": (
+        "这是在任居委会成员的账号，请先由调度员登记离任"
+    ),
     "you cannot run your own recall; ask another member of the committee": (
         "不能经办对本人的罢免，请由居委会其他成员办理"
     ),

@@ -136,6 +136,7 @@ class MembersAppraised(msgspec.Struct, frozen=True, kw_only=True):
     """民主评议: an assembly has appraised these elected members; the highest `version` is in force.
 
     `failed` are those of `members` whom it found not competent. An appraisal can be withdrawn by a version.
+    `by` is the account that recorded this version.
     """
 
     type: ClassVar[str] = "governance.election.members_appraised.v1"
@@ -146,6 +147,7 @@ class MembersAppraised(msgspec.Struct, frozen=True, kw_only=True):
     members: tuple[UUID, ...]
     failed: tuple[UUID, ...]
     is_withdrawn: bool
+    by: UUID | msgspec.UnsetType = msgspec.UNSET
 
 
 class MemberRecalled(msgspec.Struct, frozen=True, kw_only=True):

@@ -507,6 +507,9 @@ class CommitteeNews(StrEnum):
     SUPERVISOR_TERM_ENDED = "supervisor_term_ended"
     SUPERVISOR_APPRAISAL_DUE = "supervisor_appraisal_due"
     MEMBER_RECALLED = "member_recalled"
+    # The end of a post was recorded and waits for a second person, or it was rejected or corrected.
+    MEMBER_LEAVING = "member_leaving"
+    MEMBER_STAYS = "member_stays"
     # A member was found not competent twice in a row, or that was corrected.
     MEMBER_FAILED = "member_failed"
     MEMBER_CLEARED = "member_cleared"

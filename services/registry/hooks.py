@@ -1,6 +1,7 @@
 """The hooks by which registry's features react to deaths, moves, deletions, sign-outs and changes of keys."""
 
 from collections.abc import Callable, Mapping, Sequence
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -66,6 +67,9 @@ TRANSFER_BUILDINGS = Hook[Callable[[Sequence[BuildingTransfer], UnitOfWork], Non
 # Functions that apply deaths and moves to a feature's open matters. They run together in one transaction,
 # about a second after the register has changed, and get at most one change for each person.
 APPLY_PERSON_CHANGES = Hook[Callable[[Sequence[PersonChange], UnitOfWork], None]](_SERVICE)
+
+# Functions that may refuse when staff change or close an account. They get it before and after the change.
+CHECK_ACCOUNT_CHANGE = Hook[Callable[[Any, Any, UnitOfWork], None]](_SERVICE)
 
 # Functions that run when the emergency number of the person with this id has been changed.
 APPLY_EMERGENCY_CONTACT = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)

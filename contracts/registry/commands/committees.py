@@ -30,7 +30,7 @@ class RecordHandoverItem(RegistryCommand[CommitteeReceipt]):
 class EndPost(RegistryCommand[CommitteeReceipt]):
     """登记离任: record that a member has resigned, was recalled or cannot serve.
 
-    The member loses the permissions of the post.
+    The member stays in office until a second person confirms it.
     """
 
     method: ClassVar[str] = "end_post"
@@ -38,6 +38,20 @@ class EndPost(RegistryCommand[CommitteeReceipt]):
     election_id: UUID
     person_id: UUID
     reason: Annotated[str, words(2, MAX_NOTE_LENGTH)]
+
+
+class DecideEndOfPost(RegistryCommand[CommitteeReceipt]):
+    """确认离任: confirm the recorded end of a post, which ends its permissions, or else reject it.
+
+    The district and supervisors may send this command, and the member may confirm. Whoever recorded the end
+    cannot confirm it. A second failed appraisal cannot be rejected, only corrected.
+    """
+
+    method: ClassVar[str] = "decide_end_of_post"
+    command_id: UUID
+    election_id: UUID
+    person_id: UUID
+    confirmed: bool
 
 
 class RecordSupervisors(RegistryCommand[CommitteeReceipt]):

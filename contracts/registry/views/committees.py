@@ -56,6 +56,15 @@ class InvitationRecord(msgspec.Struct, frozen=True, kw_only=True):
     by: str
 
 
+class EndingView(msgspec.Struct, frozen=True, kw_only=True):
+    """The recorded end of a post, which waits for a second person, and what the caller may do about it."""
+
+    reason: str
+    due_on: date
+    may_confirm: bool
+    may_reject: bool
+
+
 class PostView(msgspec.Struct, frozen=True, kw_only=True):
     """A winner's post and account. `invite_by` is how the caller may issue its invitation, if at all.
 
@@ -75,6 +84,7 @@ class PostView(msgspec.Struct, frozen=True, kw_only=True):
     invitations: tuple[InvitationRecord, ...]
     invite_by: InvitationWay | None
     departure: Departure | msgspec.UnsetType = msgspec.UNSET
+    ending: EndingView | msgspec.UnsetType = msgspec.UNSET
 
 
 class HandoverNote(msgspec.Struct, frozen=True, kw_only=True):

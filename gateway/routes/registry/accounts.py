@@ -151,7 +151,7 @@ def remove_account_email(account_id: UUID) -> Response:
     OPERATOR,
     body=body_of(ChangeAccount, without=("command_id", "account_id")),
     answer=StaffAccount,
-    problems=(*_APPOINTED, "not_found", "account_closed", "last_operator"),
+    problems=(*_APPOINTED, "not_found", "account_closed", "last_operator", "conflict"),
     example={"appointments": [_EXAMPLE]},
 )
 def change_account(body: dict[str, Any], account_id: UUID) -> Response:

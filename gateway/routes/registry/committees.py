@@ -86,8 +86,15 @@ routes.command(
     f"{_POST}/end",
     commands.EndPost,
     DISPATCHER,
-    problems=("not_found", *WORDS),
+    problems=("not_found", "conflict", *WORDS),
     example={"reason": "本人辞职"},
+)
+routes.command(
+    f"{_POST}/end/decision",
+    commands.DecideEndOfPost,
+    only(Role.DISPATCHER, Role.INSPECTOR, Role.RESIDENT, Role.COMMITTEE),
+    problems=("not_found", "conflict"),
+    example={"confirmed": True},
 )
 routes.command(
     f"{_TERM}/handover",

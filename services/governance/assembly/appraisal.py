@@ -39,7 +39,7 @@ def record_appraisal(assembly: Assembly, command: RecordAppraisal, *, by: Actor,
     return apply_row(assembly, row, appraisals=(*assembly.appraisals, recorded))
 
 
-def build_event(assembly: Assembly, command: RecordAppraisal) -> MembersAppraised:
+def build_event(assembly: Assembly, command: RecordAppraisal, *, by: Actor) -> MembersAppraised:
     """Return the appraisal in force by person. Namesakes are matched in the order of their posts."""
     members, waiting = assembly.appraisals[-1].members, _list_holders(assembly, command)
     has_failed = {}
@@ -55,6 +55,7 @@ def build_event(assembly: Assembly, command: RecordAppraisal) -> MembersAppraise
         members=tuple(has_failed),
         failed=tuple(key for key, failed in has_failed.items() if failed),
         is_withdrawn=not members,
+        by=by.account_id,
     )
 
 

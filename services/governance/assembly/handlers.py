@@ -119,7 +119,7 @@ def record_appraisal(message: commands.RecordAppraisal, uow: UnitOfWork) -> Asse
     appraised = appraisal.record_appraisal(assembly, message, by=by, now=uow.now)
     # What the committee or its staff enter neither ends a post nor breaks a run of failures.
     if by.role in (Role.RESIDENT, Role.DISPATCHER):
-        event = appraisal.build_event(appraised, message)
+        event = appraisal.build_event(appraised, message, by=by)
         subject = f"appraisal:{assembly.id}:{event.version}"
         uow.outbox.event(event, subject=subject, sequence=1, ordering_key=str(assembly.id))
     return save(appraised, uow, step=Step.APPRAISE, by=by)

@@ -59,6 +59,8 @@ _FOR_DISTRICT = frozenset(
         CommitteeNews.UNATTENDED,
         CommitteeNews.HANDOVER_OVERDUE,
         CommitteeNews.MEMBER_RECALLED,
+        CommitteeNews.MEMBER_LEAVING,
+        CommitteeNews.MEMBER_STAYS,
         CommitteeNews.MEMBER_FAILED,
         CommitteeNews.MEMBER_CLEARED,
         CommitteeNews.MEMBER_LOST,

@@ -76,6 +76,8 @@ class MatterTemplate(StrEnum):
     COMMITTEE_SUPERVISOR_TERM_ENDED = "committee.supervisor_term_ended"
     COMMITTEE_SUPERVISOR_APPRAISAL_DUE = "committee.supervisor_appraisal_due"
     COMMITTEE_MEMBER_RECALLED = "committee.member_recalled"
+    COMMITTEE_MEMBER_LEAVING = "committee.member_leaving"
+    COMMITTEE_MEMBER_STAYS = "committee.member_stays"
     COMMITTEE_MEMBER_FAILED = "committee.member_failed"
     COMMITTEE_MEMBER_CLEARED = "committee.member_cleared"
     COMMITTEE_MEMBER_LOST = "committee.member_lost"
@@ -368,6 +370,14 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     MatterTemplate.COMMITTEE_MEMBER_RECALLED: Text(
         "A member of a residents' committee was recalled, so the post has ended.",
         "一名居委会成员已被罢免，其职务终止。",
+    ),
+    MatterTemplate.COMMITTEE_MEMBER_LEAVING: Text(
+        "The end of a committee member's post was recorded. It waits for a second person to confirm it.",
+        "一名居委会成员的职务终止已登记，须由另一人核对确认后才生效。",
+    ),
+    MatterTemplate.COMMITTEE_MEMBER_STAYS: Text(
+        "The recorded end of a committee member's post was not confirmed, and has been dropped.",
+        "一名居委会成员的职务终止登记未获确认，已撤销。",
     ),
     MatterTemplate.COMMITTEE_MEMBER_FAILED: Text(
         "A member of a residents' committee was found not competent twice in a row, so the post has ended. "

@@ -14,6 +14,7 @@ from services.registry.accounts.errors import LoginTaken
 from services.registry.accounts.history import record
 from services.registry.accounts.passwords import get_password_hasher
 from services.registry.accounts.repository import AccountStore, Credential, CredentialStore
+from services.registry.hooks import CHECK_ACCOUNT_CHANGE
 from services.registry.places.organisation.place import Place, is_code
 from services.registry.places.organisation.repository import DepartmentStore, PlaceStore
 
@@ -36,6 +37,13 @@ def define_account(account: Account, uow: UnitOfWork) -> bool:
     """Save an account and publish its event if it is new or changed; return whether it was saved."""
     account_id = account.account_id
     return uow.store(AccountStore).define(account_id, account, account.to_event(), subject=str(account_id))
+
+
+def change_account(before: Account, after: Account, uow: UnitOfWork) -> None:
+    """Save a change that staff have made to an account, unless a feature refuses it. Raises: Conflict."""
+    for check in CHECK_ACCOUNT_CHANGE.collect():
+        check(before, after, uow)
+    define_account(after, uow)
 
 
 def load_posting(

@@ -18,7 +18,7 @@ from contracts.registry.views.accounts import AccountAction, StaffAccount
 from services.registry.accounts import identity_repository, invitation_repository, staff, staff_reads
 from services.registry.accounts.account import Account, Posting
 from services.registry.accounts.errors import LoginTaken
-from services.registry.accounts.handlers import define_account, load_posting
+from services.registry.accounts.handlers import change_account, define_account, load_posting
 from services.registry.accounts.history import record
 from services.registry.accounts.invitation_repository import Invitation, InvitationStore
 from services.registry.accounts.passwords import get_password_hasher
@@ -62,7 +62,7 @@ def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
     account = staff.change(found.account, command, _make_posting_loader(uow), today=today)
     if staff.is_permanent_operator(found.account) and not staff.is_permanent_operator(account):
         staff.require_other_operator(_lock_other_active_accounts(uow, command.account_id))
-    define_account(account, uow)
+    change_account(found.account, account, uow)
     record(uow, command.account_id, AccountAction.CHANGED, appointments=command.appointments)
     return build_account_view(_replace_account(found, account))
 
@@ -79,7 +79,7 @@ def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     elif not command.unattended:
         staff.require_cover(found.account, others, today=today)
     account = staff.close(found.account, now=uow.now, today=today)
-    define_account(account, uow)
+    change_account(found.account, account, uow)
     invitation_repository.withdraw(uow.connection, command.account_id)
     identity_repository.remove(uow.connection, command.account_id)
     invitation_repository.set_password(

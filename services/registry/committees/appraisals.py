@@ -1,7 +1,8 @@
-"""民主评议: keeps the results of appraisals, and ends a post after two failures in a row (article 37)."""
+"""民主评议: keeps the results of appraisals; two failures in a row end a post, if confirmed (article 37)."""
 
 from datetime import date, timedelta
 from itertools import pairwise
+from uuid import UUID
 
 from msgspec.structs import replace
 
@@ -10,10 +11,11 @@ from chassis.local_time import to_local_day
 from chassis.processing.events import EventRoute, on
 from contracts.governance.events import MembersAppraised
 from contracts.registry.events import CommitteeNews
-from services.registry.committees.committee import Committee, Holder, Term
+from services.registry.committees.committee import Committee, Ending, Holder, Term
+from services.registry.committees.endings import add_ending, drop_ending
 from services.registry.committees.news import notify
 from services.registry.committees.repository import Committees
-from services.registry.committees.succession import dismiss, reinstate
+from services.registry.committees.succession import reinstate
 
 # Enough to convene an assembly, with its ten days of notice.
 APPRAISAL_NOTICE = timedelta(days=30)
@@ -23,7 +25,7 @@ _REMINDER = CommitteeNews.SUPERVISOR_APPRAISAL_DUE
 
 
 def apply_appraisal(event: MembersAppraised, uow: UnitOfWork) -> None:
-    """Store a version of an appraisal, and end or give back the posts that depend on it."""
+    """Store a version of an appraisal, and record or undo the end of the posts that depend on it."""
     committee = uow.store(Committees).lock_by_community(event.community)
     known = {each.assembly_id: each for each in committee.appraisals}
     if event.assembly_id in known and known[event.assembly_id].version >= event.version:
@@ -32,19 +34,26 @@ def apply_appraisal(event: MembersAppraised, uow: UnitOfWork) -> None:
     committee = replace(committee, appraisals=tuple(in_order))
     for term in committee.sitting:
         for holder in term.holders:
-            committee = _settle_post(committee, committee.find_term(term.election_id) or term, holder, uow)
+            latest = committee.find_term(term.election_id) or term
+            committee = _settle_post(committee, latest, holder, uow, by=event.by or None)
     uow.store(Committees).write(committee)
 
 
-def _settle_post(committee: Committee, term: Term, holder: Holder, uow: UnitOfWork) -> Committee:
+def _settle_post(
+    committee: Committee, term: Term, holder: Holder, uow: UnitOfWork, *, by: UUID | None
+) -> Committee:
     failures = [
         holder.person_id in each.failed
         for each in committee.appraisals
         if holder.person_id in each.members and to_local_day(each.held_at) >= term.first_day
     ]
     has_failed_twice = any(map(all, pairwise(failures)))
-    if has_failed_twice and holder.ended_on is None:
-        return dismiss(committee, term, holder, uow, reason=_FAILED, news=CommitteeNews.MEMBER_FAILED)
+    recorded = next((each for each in holder.endings if each.is_by_appraisal), None)
+    if has_failed_twice and holder.ended_on is None and recorded is None:
+        ending = Ending(at=uow.now, by=by, reason=_FAILED, is_by_appraisal=True)
+        return add_ending(committee, term, holder, ending, uow)
+    if not has_failed_twice and recorded is not None:
+        return drop_ending(committee, term, holder, recorded, uow)
     if not has_failed_twice and holder.ended_for == _FAILED:
         committee = reinstate(committee, term, holder, uow)
         told = (holder.person_id, *committee.list_accounts())

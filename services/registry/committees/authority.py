@@ -1,4 +1,4 @@
-"""Who may see a term of office, and who may issue its invitations. Pure."""
+"""Who may see a term of office, issue its invitations and confirm the end of a post. Pure."""
 
 from datetime import date, timedelta
 
@@ -19,10 +19,29 @@ def is_staff_of(principal: Principal, community: str) -> bool:
     return is_local or principal.has(*DISTRICT)
 
 
-def may_see(principal: Principal, community: str, term: Term) -> bool:
+def may_see(principal: Principal, committee: Committee, term: Term) -> bool:
     """Return whether the caller may read a term with its invitations and its handover."""
-    concerned = {*term.presiding, *(each.person_id for each in term.holders)}
-    return is_staff_of(principal, community) or principal.account in concerned
+    concerned = {*term.presiding, *committee.supervising, *(each.person_id for each in term.holders)}
+    return is_staff_of(principal, committee.community) or principal.account in concerned
+
+
+def may_confirm_ending(principal: Principal, committee: Committee, holder: Holder) -> bool:
+    """Return whether the caller can be the second person who ends a post."""
+    is_holder = principal.account == holder.account_id or (
+        principal.is_in_person and principal.account == holder.person_id
+    )
+    is_second = holder.ending is not None and holder.ending.by != principal.account
+    return is_second and (is_holder or _oversees(principal, committee))
+
+
+def may_reject_ending(principal: Principal, committee: Committee, holder: Holder) -> bool:
+    """Return whether the caller may drop the recorded end of a post. Only a correction undoes an appraisal."""
+    ending = holder.ending
+    return ending is not None and not ending.is_by_appraisal and _oversees(principal, committee)
+
+
+def _oversees(principal: Principal, committee: Committee) -> bool:
+    return principal.has(*DISTRICT) or (principal.is_in_person and principal.account in committee.supervising)
 
 
 def leads_handover(principal: Principal, committee: Committee, term: Term, *, today: date) -> bool:

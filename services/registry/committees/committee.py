@@ -16,6 +16,8 @@ from contracts.vocabulary import Post
 TERM_YEARS = 5
 # 居委会组织法, article 25.
 HANDOVER = timedelta(days=10)
+# The law sets no limit; this is the system's own.
+_TO_CONFIRM = timedelta(days=7)
 
 
 class IssuedInvitation(msgspec.Struct, frozen=True, kw_only=True):
@@ -26,8 +28,25 @@ class IssuedInvitation(msgspec.Struct, frozen=True, kw_only=True):
     by: UUID
 
 
+class Ending(msgspec.Struct, frozen=True, kw_only=True):
+    """The end of a post as the account `by` has recorded it. It takes effect when somebody else confirms it."""
+
+    at: datetime
+    by: UUID | None
+    reason: str
+    is_by_appraisal: bool = False
+
+    @property
+    def due_on(self) -> date:
+        """The last day for confirming it."""
+        return to_local_day(self.at) + _TO_CONFIRM
+
+
 class Holder(msgspec.Struct, frozen=True, kw_only=True):
-    """A person in a post, and the staff account with which they act in it."""
+    """A person in a post, and the staff account with which they act in it.
+
+    `endings` wait for a second person, the oldest first.
+    """
 
     person_id: UUID
     post: Post
@@ -36,6 +55,12 @@ class Holder(msgspec.Struct, frozen=True, kw_only=True):
     invitations: tuple[IssuedInvitation, ...] = ()
     ended_on: date | None = None
     ended_for: str | None = None
+    endings: tuple[Ending, ...] = ()
+
+    @property
+    def ending(self) -> Ending | None:
+        """The ending that is to be decided next; None if there is none, or the post has ended."""
+        return None if self.ended_on else next(iter(self.endings), None)
 
 
 class Term(msgspec.Struct, frozen=True, kw_only=True):

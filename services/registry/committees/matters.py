@@ -12,8 +12,8 @@ MATTERS = (
         follows=(Change.DEATH_UNDONE,),
         stays=(Change.MOVE_IN_COMMUNITY, Change.STAFF_DEPARTURE),
         note="A death ends the post and the rights of its account. If it is undone, both come back, unless "
-        "an election was held in between. After a move the district decides. A member whose account is "
-        "closed stops serving, and the district hears if nobody is left.",
+        "an election was held in between. After a move the district decides. A member's account cannot be "
+        "closed until the post has ended.",
     ),
     Matter(
         name="supervisor's seat",

@@ -41,7 +41,7 @@ def get_term(database: Database, principal: Principal, query: GetTerm) -> TermVi
     """Return the term that an election began. Raises: NotFound, Forbidden."""
     with database.snapshot() as connection:
         committee, found = repository.find_term(connection, query.election_id)
-        if not may_see(principal, committee.community, found):
+        if not may_see(principal, committee, found):
             raise Forbidden
         return Incumbents(connection, [committee]).build_term_view(committee, found, principal)
 
@@ -121,7 +121,7 @@ def issue_invitation(database: Database, context: Context, query: IssueOfficeInv
     with database.writing(context) as uow:
         committee, found = uow.store(Committees).lock_by_election(query.election_id)
         holder = found.find_holder(query.person_id)
-        if holder is None or not may_see(principal, committee.community, found):
+        if holder is None or not may_see(principal, committee, found):
             raise NotFound
         # The account must not come into use between the check and the new invitation.
         invitation_repository.lock(uow.connection, [holder.account_id])

@@ -15,7 +15,12 @@ from contracts.registry.views import committees as views
 from contracts.registry.views.accounts import AccountState
 from services.registry.accounts import staff_reads
 from services.registry.committees import repository
-from services.registry.committees.authority import choose_invitation_way, leads_handover
+from services.registry.committees.authority import (
+    choose_invitation_way,
+    leads_handover,
+    may_confirm_ending,
+    may_reject_ending,
+)
 from services.registry.committees.committee import Committee, Holder, Term
 from services.registry.committees.rights import serves
 from services.registry.places.organisation.repository import PlaceStore
@@ -148,6 +153,14 @@ class Incumbents:
             ),
             invite_by=way if is_serving else None,
             departure=(self.find_departure(committee, holder.person_id) if is_serving else None) or UNSET,
+            ending=UNSET
+            if holder.ending is None
+            else views.EndingView(
+                reason=holder.ending.reason,
+                due_on=holder.ending.due_on,
+                may_confirm=may_confirm_ending(principal, committee, holder),
+                may_reject=may_reject_ending(principal, committee, holder),
+            ),
         )
 
     def build_handover_view(

@@ -18,16 +18,23 @@ def serves(account: Account, community: str, today: date) -> bool:
     )
 
 
+def has_lasting_seat(account: Account, community: str, today: date) -> bool:
+    """Return whether an open account has the committee's role in a community, without an end date."""
+    return account.closed_at is None and any(
+        _is_seat(each, community) and each.counts_on(today) and not each.last_day
+        for each in list_appointments(account)
+    )
+
+
 def grant_seat(account: Account, community: str, today: date) -> Account:
     """Return the account with the committee's role, starting today.
 
     The role has no end date, because a committee stays in office until the next committee takes office.
     """
-    seat = Appointment(roles=(Role.COMMITTEE,), community=community, first_day=today)
-    known = list_appointments(account)
-    if any(_is_seat(each, community) and each.counts_on(today) and not each.last_day for each in known):
+    if has_lasting_seat(account, community, today):
         return account
-    return replace(account, appointments=(seat, *known)).as_of(today)
+    seat = Appointment(roles=(Role.COMMITTEE,), community=community, first_day=today)
+    return replace(account, appointments=(seat, *list_appointments(account))).as_of(today)
 
 
 def revoke_seat(account: Account, community: str, today: date) -> Account:

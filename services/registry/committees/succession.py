@@ -9,15 +9,10 @@ from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
-from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
-from chassis.refusal import Forbidden, NotFound
 from contracts.governance.events import CommitteeElected, ElectedMember, MemberRecalled
-from contracts.registry.commands.committees import MAX_NOTE_LENGTH, EndPost
 from contracts.registry.events import CommitteeNews
 from contracts.registry.views.accounts import AccountAction
-from contracts.registry.views.committees import CommitteeReceipt
-from contracts.vocabulary import Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.account import Account
 from services.registry.accounts.handlers import define_account
@@ -45,7 +40,6 @@ from services.registry.committees.reads import load_names
 from services.registry.committees.repository import Committees
 from services.registry.committees.rights import grant_seat, revoke_seat
 from services.registry.residents.electors.electorate import load_election_electorate
-from services.wording import fit_text
 
 _RECALLED = "已被罢免 Recalled"
 
@@ -169,21 +163,6 @@ def _announce(election_id: UUID, winners: list[Holder], outgoing: list[UUID], uo
     notify(CommitteeNews.TOOK_OFFICE if winners else CommitteeNews.NO_WINNERS, election_id, (), uow)
 
 
-def end_post(message: EndPost, uow: UnitOfWork) -> CommitteeReceipt:
-    """登记离任: end a post before its time. Raises: Forbidden, NotFound, TextTooShort, TextTooLong."""
-    if not uow.principal.has(Role.DISPATCHER):
-        raise Forbidden
-    committee, term = uow.store(Committees).lock_by_election(message.election_id)
-    holder = term.find_holder(message.person_id)
-    if holder is None or holder.ended_on is not None:
-        raise NotFound
-    reason = fit_text(message.reason, "reason", 2, MAX_NOTE_LENGTH)
-    end_rights([holder.account_id], committee.community, uow)
-    uow.store(Committees).write(end_posts(committee, [holder], on=to_local_day(uow.now), reason=reason))
-    notify(CommitteeNews.RIGHTS_ENDED, term.election_id, [holder.person_id], uow)
-    return CommitteeReceipt(community=committee.community)
-
-
 def end_recalled_post(event: MemberRecalled, uow: UnitOfWork) -> None:
     """罢免: end the post of a recalled member, unless it has ended already (article 20)."""
     committee, term = uow.store(Committees).lock_by_election(event.election_id)
@@ -254,7 +233,6 @@ def _close_account(account_id: UUID, community: str, uow: UnitOfWork, *, name: s
         repository.anonymise_login(uow.connection, account_id)
 
 
-COMMANDS: tuple[CommandRoute, ...] = (command(EndPost, end_post),)
 EVENTS: tuple[EventRoute, ...] = (
     on(CommitteeElected, install_committee),
     on(MemberRecalled, end_recalled_post),

@@ -1,4 +1,4 @@
-"""What a term asks of its committee, as to-dos: the handover, its supervisors and the yearly appraisal."""
+"""The to-dos of a term: its handover, its supervisors, the yearly appraisal and the ends of posts."""
 
 from collections.abc import Iterator
 from datetime import date, datetime, timedelta
@@ -11,6 +11,7 @@ from chassis.principal import Principal
 from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import Role
 from services.registry.committees.appraisals import APPRAISAL_NOTICE, find_appraisal_due_day
+from services.registry.committees.authority import DISTRICT
 from services.registry.committees.committee import Committee, Term
 from services.registry.committees.reads import Incumbents
 from services.registry.committees.repository import list_committees
@@ -77,7 +78,31 @@ def _list_duties(committee: Committee, term: Term) -> Iterator[tuple[TodoKind, d
         yield TodoKind.COMMITTEE_APPRAISAL, due_on - APPRAISAL_NOTICE, due_on
 
 
+def _find_endings(connection: Connection, _principal: Principal, _now: datetime) -> Iterator[Todo]:
+    """Yield the ends of posts that wait. Whoever recorded one keeps it too, and has to find a second person."""
+    waiting = [
+        (committee, term, holder.person_id, holder.ending)
+        for committee in list_committees(connection)
+        for term, holder in committee.iter_posts()
+        if holder.ending is not None
+    ]
+    if not waiting:
+        return
+    incumbents = Incumbents(connection, [each[0] for each in waiting])
+    for committee, term, person_id, ending in waiting:
+        if incumbents.community_exists(committee):
+            yield build_todo(
+                TodoKind.COMMITTEE_ENDING,
+                term.election_id,
+                ending.at,
+                key=f"ending:{term.election_id}:{person_id}",
+                community=committee.community,
+                due_at=get_day_end(ending.due_on),
+            )
+
+
 TODOS = (
+    ListedTodos((TodoKind.COMMITTEE_ENDING,), DISTRICT, _find_endings),
     ListedTodos((TodoKind.COMMITTEE_HANDOVER,), (Role.COMMITTEE,), _find_handovers),
     ListedTodos(
         (TodoKind.COMMITTEE_SUPERVISORS, TodoKind.COMMITTEE_APPRAISAL),

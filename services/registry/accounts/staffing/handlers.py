@@ -15,12 +15,7 @@ from chassis.tables.errors import InvalidFile
 from chassis.tables.matching import Match, match_file
 from chassis.tables.reader import build_aligned_table
 from contracts.registry.events import Tier
-from contracts.registry.queries.staffing import (
-    MAX_STAFF_FILE_BYTES,
-    GetStaffSample,
-    IssueSlips,
-    LoadStaff,
-)
+from contracts.registry.queries.staffing import MAX_STAFF_FILE_BYTES, GetStaffSample, IssueSlips, LoadStaff
 from contracts.registry.views.accounts import AccountAction, AccountState
 from contracts.registry.views.staffing import (
     InvitationSlip,
@@ -31,7 +26,7 @@ from contracts.registry.views.staffing import (
 )
 from services.registry.accounts import invitation_repository, staff_reads
 from services.registry.accounts.account import Account
-from services.registry.accounts.handlers import define_account
+from services.registry.accounts.handlers import change_account
 from services.registry.accounts.history import record
 from services.registry.accounts.invitations import replace_invitation
 from services.registry.accounts.passwords import get_password_hasher
@@ -161,7 +156,7 @@ def _update_appointments(person: Person, unlisted: tuple[UnlistedPost, ...], uow
     assert known is not None, "accounts are never deleted"
     appointments = (*remove_posts(list_appointments(known.value), ended), *person.added)
     account = msgspec.structs.replace(known.value, appointments=appointments).as_of(to_local_day(uow.now))
-    define_account(account, uow)
+    change_account(known.value, account, uow)
     record(uow, account.account_id, AccountAction.CHANGED, appointments=appointments)
 
 

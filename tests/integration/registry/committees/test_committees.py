@@ -13,7 +13,12 @@ from chassis.principal import SHARED_PHONE, UNCONFIRMED, WINDOW, Principal
 from contracts.appointments import Appointment
 from contracts.governance.events import CommitteeElected, ElectedMember
 from contracts.registry.commands.accounts import InviteAccount
-from contracts.registry.commands.committees import EndPost, RecordHandoverItem, RecordSupervisors
+from contracts.registry.commands.committees import (
+    DecideEndOfPost,
+    EndPost,
+    RecordHandoverItem,
+    RecordSupervisors,
+)
 from contracts.registry.commands.people import CorrectPerson, MovePerson
 from contracts.registry.events import CommitteeTold, SupervisorsChanged
 from contracts.registry.queries import committees as asks
@@ -323,6 +328,8 @@ def test_the_district_hears_each_time_that_nobody_can_act(c02):
     )
     assert do(c02.database, leaving, by=director)[0]["code"] == "forbidden"
     do(c02.database, replace(leaving, command_id=uuid4()), by=DISPATCHER)
+    post = {"election_id": leaving.election_id, "person_id": leaving.person_id}
+    do(c02.database, DecideEndOfPost(command_id=uuid4(), **post, confirmed=True), by=director)
     c02.wait(1)
     assert (len(c02.told("unattended")), c02.roles(director.account), c02.unit().officers) == (2, (), ())
     assert refused(lambda: c02.invite(0)) == "forbidden"

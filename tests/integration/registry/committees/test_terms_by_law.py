@@ -4,23 +4,32 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
+from msgspec.structs import replace
 
 from chassis.local_time import get_day_start
 from chassis.principal import WINDOW
+from contracts.appointments import Appointment
 from contracts.governance.events import ElectionResultChanged, MemberRecalled, MembersAppraised
+from contracts.registry.commands.accounts import ChangeAccount, CloseAccount
+from contracts.registry.commands.committees import DecideEndOfPost, EndPost
 from contracts.registry.events import SupervisorsChanged
 from contracts.registry.queries import committees as asks
 from contracts.todo_queries import ListRegistryTodos
 from contracts.todos import TodoKind
+from contracts.vocabulary import Role
 from services.registry.committees import queries
 from services.registry.service import EVENTS
 from services.todos import list_todos
-from tests.integration.registry.committees.test_committees import Community, resident
+from tests.integration.registry.committees.test_committees import Community, do, resident
 from tests.integration.registry.residents.test_people import COMMITTEE, DISPATCHER, refused
 from tests.integration.registry.staffing import today
 from tests.support.messages import an_event, rows, sent_of
 
 DAY = timedelta(days=1)
+INSPECTOR, OPERATOR = (
+    replace(DISPATCHER, subject=str(uuid4()), roles=frozenset({each}))
+    for each in (Role.INSPECTOR, Role.OPERATOR)
+)
 
 
 @pytest.fixture
@@ -49,7 +58,7 @@ def moment(c02):
     return get_day_start(today(c02.database)) + timedelta(hours=9)
 
 
-def appraise(c02, *failed, again=None):
+def appraise(c02, *failed, again=None, by=DISPATCHER):
     """Appraise persons 0 and 1 on the next day, or correct the appraisal `again`."""
     c02.wait(1)
     event = MembersAppraised(
@@ -60,9 +69,26 @@ def appraise(c02, *failed, again=None):
         members=tuple(c02.people[:2]),
         failed=tuple(c02.people[each] for each in failed),
         is_withdrawn=False,
+        by=by.account,
     )
     hear(c02, event)
     return event
+
+
+def on_post(c02, command, by, **fields):
+    """Send a command about the post of person 0, and return its refusal."""
+    post = {"election_id": c02.event.election_id, "person_id": c02.people[0]}
+    return do(c02.database, command(command_id=uuid4(), **post, **fields), by=by)[0].get("code")
+
+
+def decide(c02, by, confirmed=True):
+    return on_post(c02, DecideEndOfPost, by, confirmed=confirmed)
+
+
+def endings(c02):
+    return list_todos(
+        c02.database, INSPECTOR, ListRegistryTodos(kinds=(TodoKind.COMMITTEE_ENDING,), limit=9)
+    ).items
 
 
 def in_office(c02):
@@ -143,10 +169,63 @@ def test_article_37_a_second_failure_in_a_row_ends_the_office_until_it_is_correc
     appraise(c02, 0, 1), appraise(c02), appraise(c02, 0)
     assert len(in_office(c02)) == 2
     second = appraise(c02, 0, 1)
+    assert (decide(c02, DISPATCHER), decide(c02, INSPECTOR)) == ("forbidden", None)
     assert (in_office(c02), c02.roles(account_id), len(c02.told("member_failed"))) == (["李红梅"], (), 1)
     appraise(c02, 1, again=second)
     hear(c02, second)
     assert (len(in_office(c02)), c02.roles(account_id)) == (2, ("committee",))
+
+
+def test_one_supervisor_ends_no_post_and_a_second_does(c02):
+    c02.elect(director=[0], member=[1])
+    c02.supervise(4, 5, 6, held_at=moment(c02))
+    first, second = (resident(each) for each in c02.people[4:6])
+    appraise(c02, 0, by=first), appraise(c02, 0, by=first)
+    others = (
+        first,
+        resident(c02.people[7]),
+        resident(c02.people[5], **{WINDOW: ""}),
+        c02.accept(c02.invite(1)),
+    )
+    assert {decide(c02, each) for each in others} == {decide(c02, second, confirmed=False)} == {"forbidden"}
+    (todo,) = endings(c02)
+    assert (len(in_office(c02)), todo.due_at) == (2, get_day_start(today(c02.database) + 8 * DAY))
+    assert set(c02.people[4:7]) < set(c02.told("member_leaving")[0])
+    shown = queries.get_term(c02.database, second, asks.GetTerm(election_id=c02.event.election_id))
+    assert (shown.posts[0].ending.may_confirm, shown.posts[0].ending.may_reject) == (True, False)
+    assert (decide(c02, second), in_office(c02), endings(c02)) == (None, ["李红梅"], ())
+
+
+def test_a_corrected_appraisal_leaves_nothing_to_confirm(c02):
+    c02.elect(director=[0])
+    appraise(c02, 0)
+    appraise(c02, again=appraise(c02, 0))
+    assert (decide(c02, INSPECTOR), endings(c02), in_office(c02)) == ("conflict", (), ["周晓峰"])
+
+
+def test_a_dispatcher_ends_no_post_alone_and_a_false_departure_is_dropped(c02):
+    c02.elect(director=[0])
+    assert [on_post(c02, EndPost, DISPATCHER, reason="辞职") for _ in range(2)] == [None, "conflict"]
+    assert (decide(c02, DISPATCHER), in_office(c02)) == ("forbidden", ["周晓峰"])
+    assert decide(c02, resident(c02.people[0]), confirmed=False) == "forbidden"
+    assert (decide(c02, INSPECTOR, confirmed=False), endings(c02), in_office(c02)) == (None, (), ["周晓峰"])
+
+
+def test_an_operator_puts_no_elected_member_out_of_office(c02):
+    c02.elect(director=[0])
+    account_id = c02.invite(0).account_id
+
+    def operate(command, **fields):
+        message = command(command_id=uuid4(), account_id=account_id, **fields)
+        return do(c02.database, message, by=OPERATOR)[0].get("code")
+
+    seat = Appointment(roles=(Role.COMMITTEE,), community="c02")
+    for changed in (replace(seat, last_day=today(c02.database)), replace(seat, roles=(Role.CLERK,))):
+        assert operate(ChangeAccount, display_name="周晓峰", appointments=(changed,)) == "conflict"
+    assert operate(ChangeAccount, display_name="周晓峰", appointments=(seat,)) is None
+    assert operate(CloseAccount, unattended=True) == "conflict"
+    on_post(c02, EndPost, DISPATCHER, reason="辞职"), decide(c02, INSPECTOR)
+    assert operate(CloseAccount, unattended=True) is None
 
 
 def test_article_37_a_failure_in_the_last_term_does_not_count(c02):

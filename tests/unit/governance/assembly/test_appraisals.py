@@ -70,7 +70,9 @@ def test_an_assembly_that_has_not_met_appraises_nobody():
 def test_article_37_a_member_fails_by_the_majority_of_those_present(votes, has_failed):
     member, later = holder("周晓峰", is_serving=False), holder("李红梅", first_day=date(2100, 1, 1))
     given = {"votes": votes, "found_holders": (member, later)}
-    event = build_event(appraised(an_open_one(present=187), "周晓峰", **given), appraising("周晓峰", **given))
+    assembly = appraised(an_open_one(present=187), "周晓峰", **given)
+    event = build_event(assembly, appraising("周晓峰", **given), by=A_RESIDENT)
+    assert event.by == A_RESIDENT.account_id
     assert (event.members, event.failed) == ((member.person_id,), (member.person_id,) * has_failed)
 
 

@@ -154,6 +154,7 @@ export const KINDS: Record<TodoKind, Kind> = {
     page: id => (hasRole('dispatcher') ? '/desk/elections' : `/elections/${id}`),
   },
   committee_handover: { icon: Stamp, chip: 'decisions', page: within('/office/') },
+  committee_ending: { icon: Stamp, chip: 'decisions', page: within('/office/') },
   committee_supervisors: { icon: Users, chip: 'decisions', page: at('/desk/organisation#committees') },
   committee_appraisal: {
     icon: ListChecks,

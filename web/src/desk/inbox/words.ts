@@ -166,6 +166,11 @@ const zh = {
       what: '年度民主评议到期。居委会应召集会议，由居务监督委员会主持并登记结果。',
       action: '去安排',
     },
+    committee_ending: {
+      name: '确认离任',
+      what: '一名居委会成员的职务终止已登记，须由另一人核对确认。是您登记的，请督促同事或监督委员会办理。',
+      action: '去核对',
+    },
     setup: { name: '开通', what: '开通还有步骤没有完成。', action: '继续开通' },
     vacant_centre: { name: '服务中心空缺', what: '这个社区的服务中心没有人，申请和回访无人办理。', action: '安排人员' },
     parked: { name: '搁置的消息', what: '有系统消息处理失败，请查看原因后重试。', action: '查看消息' },
@@ -410,6 +415,11 @@ const en: typeof zh = {
       name: 'Yearly appraisal',
       what: 'The appraisal is due. The residents’ committee convenes an assembly; the supervisors preside and record the result.',
       action: 'Arrange it',
+    },
+    committee_ending: {
+      name: 'End of a post',
+      what: 'The end of a committee member’s post waits for a second person. If you recorded it, ask a colleague or a supervisor.',
+      action: 'Check it',
     },
     setup: { name: 'Going live', what: 'Some steps of going live are unfinished.', action: 'Continue' },
     vacant_centre: {

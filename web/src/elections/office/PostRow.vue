@@ -13,6 +13,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
 import DepartureForm from './DepartureForm.vue'
 import InvitationLetter from './InvitationLetter.vue'
+import PostEnding from './PostEnding.vue'
 import { t } from './words'
 
 /** One winner: their post, their account, and what the user can do about its invitation. */
@@ -59,6 +60,7 @@ async function onLeft() {
         <DepartureTag :departure="post.departure" />
       </p>
       <p v-if="post.ended_for" class="soft">{{ post.ended_for }}</p>
+      <PostEnding v-if="post.ending" :election-id="electionId" :person-id="post.person_id" :ending="post.ending" @done="refresh" />
       <p v-for="{ at, way, by } in post.invitations" :key="at" class="soft">
         {{ t.issued[way](by, formatDateTime(at)) }}
       </p>
@@ -85,7 +87,7 @@ async function onLeft() {
         <InvitationLetter v-if="letter" :community="community" :post="post" :invitation="letter" />
       </PrintOut>
       <button
-        v-if="post.is_serving && hasRole('dispatcher')"
+        v-if="post.is_serving && !post.ending && hasRole('dispatcher')"
         type="button"
         class="button plain"
         :aria-label="`${t.endPost} ${post.name}`"

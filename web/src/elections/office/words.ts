@@ -41,8 +41,15 @@ const zh = {
   endPost: '登记离任',
   endPostOf: (name: string): string => `登记${name}离任`,
   endHow:
-    '辞职或不能继续履职的，登记后其居委会权限立即终止，不能撤销。在桥头表决通过的罢免，确认结果时自动生效，不必登记。',
+    '辞职或不能继续履职的，登记后须由本人、监督委员会成员或区里的另一人确认，其居委会权限才终止。在桥头表决通过的罢免，确认结果时自动生效，不必登记。',
   reason: '原因',
+  ending: (reason: string, day: string): string =>
+    `已登记职务终止：${reason}。须由登记人以外的监督委员会成员、区里的人员或本人在${day}前确认，确认前继续任职。`,
+  checkEnding: '核对结果',
+  confirmEnding: '属实，职务立即终止',
+  rejectEnding: '不属实，撤销这项登记',
+  ifWrong: '登记有误的，请不要确认，应由监督委员会或区指导中心更正。',
+  decideEnding: '提交核对结果',
   handover: '工作移交',
   due: (day: string): string => `应于${day}前完成`,
   overdue: (day: string): string => `已超期，应于${day}前完成`,
@@ -132,8 +139,15 @@ const en: typeof zh = {
   endPost: 'Record a departure',
   endPostOf: name => `Record that ${name} leaves office`,
   endHow:
-    'For a member who has resigned or cannot serve. Their rights end at once, and for good. A recall in Qiaotou ends the post by itself when it is certified.',
+    'For a member who has resigned or cannot serve. Their rights end once they, a supervisor or somebody else at the district confirms it. A recall in Qiaotou ends the post by itself when it is certified.',
   reason: 'Reason',
+  ending: (reason, day) =>
+    `The end of this post is recorded: ${reason}. A second person confirms it by ${day}: a supervisor, the district or the member. Until then the member serves.`,
+  checkEnding: 'What you found',
+  confirmEnding: 'It is true: end the post now',
+  rejectEnding: 'It is not true: drop the record',
+  ifWrong: 'If the record is wrong, do not confirm it. The supervisors or the district correct it.',
+  decideEnding: 'Send your finding',
   handover: 'Handover',
   due: day => `Due by ${day}`,
   overdue: day => `Overdue: it was due by ${day}`,

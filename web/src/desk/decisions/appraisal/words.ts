@@ -4,7 +4,7 @@ const zh = {
   title: '民主评议',
   how: '居委会成员每年至少评议一次，由居务监督委员会主持，并在会后30天内登记，之后由区指导中心登记或更正。结果公开。',
   rule: (present: number): string =>
-    `到会${present}人，超过半数投“不称职”的即为不称职。连续两次不称职的，保存后其职务立即终止，请仔细核对。`,
+    `到会${present}人，超过半数投“不称职”的即为不称职。连续两次不称职的，经另一名监督委员会成员或区里确认后，其职务终止。`,
   failed: '评议为不称职',
   withdraw: '撤回整份评议结果（如登记错了会议）',
   withdrawn: '评议结果已撤回。',
@@ -27,7 +27,7 @@ const en: typeof zh = {
   title: 'Appraisal of the committee',
   how: 'The committee’s members are appraised at least once a year. The supervisory committee presides, and records the result within 30 days; later the district records or corrects it. The result is public.',
   rule: present =>
-    `A member fails if more than half of the ${present} present vote “not competent”. A second failure in a row ends their office as soon as you save, so check the figures.`,
+    `A member fails if more than half of the ${present} present vote “not competent”. A second failure in a row ends their office once a second supervisor or the district confirms it.`,
   failed: 'Found not competent',
   withdraw: 'Withdraw the whole appraisal, for example if it is on the wrong assembly',
   withdrawn: 'The appraisal was withdrawn.',
