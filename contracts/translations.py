@@ -91,12 +91,21 @@ SENTENCES = {
     "this account holds an elected post; ask a dispatcher to record the departure first": (
         "这是在任居委会成员的账号，请先由调度员登记离任"
     ),
+    "a committee cannot call off a recall; ask the district centre to void it": (
+        "居委会不能自行撤销罢免，请区指导中心宣告无效"
+    ),
+    "the district leads this recall now; ask the district centre": (
+        "这次罢免已由区指导中心主持，请联系区指导中心"
+    ),
+    "a recall ends within 60 days of its start; choose an earlier time": (
+        "罢免的投票须在发起后60天内结束，请选择更早的时间"
+    ),
     "you cannot run your own recall; ask another member of the committee": (
         "不能经办对本人的罢免，请由居委会其他成员办理"
     ),
     "a recall is put to the whole community": "罢免须在全社区范围内投票",
-    "the title of a recall names the member; to recall somebody else, void it and begin again": (
-        "罢免的标题写明了被罢免人，不能更改；对象有误的，请宣告无效后重新发起"
+    "the title of a recall names the member; to recall somebody else, have the district void it": (
+        "罢免的标题写明了被罢免人，不能更改；对象有误的，请区指导中心宣告无效后重新发起"
     ),
     "this account is in use; the district's operator resets a lost password": (
         "该账号已启用；忘记密码的，请区里的运维人员重置"

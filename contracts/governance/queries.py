@@ -230,9 +230,10 @@ class ListAssemblies(CommunityList[AssemblyPage]):
 
 
 class GetRepresentatives(GovernanceQuery[RepresentativeRegister]):
-    """居民代表名册: the register of your community's representative assembly."""
+    """居民代表名册: a community's register of representatives, by default your own."""
 
     method: ClassVar[str] = "representatives"
+    community: str | None = None
 
 
 class GetAssemblyRecord(GovernanceQuery[AssemblyRecord]):

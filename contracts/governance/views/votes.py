@@ -233,7 +233,7 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     or none. `places` are the parts of `place` that vote, if not all of it does; the gateway names them in
     `concerned`. An `automatic` vote is counted and published without a further command. `followed_by` is the
     latest vote that repeats this one or is its run-off, unless that was voided. `open_steps` are the steps
-    that residents can take now.
+    that residents can take now. A recall that the district leads has `district_leads_since`.
 
     A round of a committee's election has an `election_id` and `posts`; `seats` and `elected` add up the
     posts. A vote with ballot boxes has `polls_open_at`, and takes online ballots only if it has
@@ -272,6 +272,7 @@ class VoteView(VoteSummary, frozen=True, kw_only=True):
     concerned: tuple[ConcernedPlace, ...] = ()
     automatic: bool = False
     followed_by: UUID | None = None
+    district_leads_since: datetime | None = None
     posts: tuple[PostSeats, ...] = ()
     post_results: tuple[PostResult, ...] = ()
     polls_open_at: datetime | None = None

@@ -6,7 +6,7 @@ from contracts.vocabulary import Role
 from gateway.auth.access import RESIDENT, only
 from gateway.routes.common import WORDS
 from gateway.routes.governance.owners import add_owners
-from gateway.routes.governance.votes import LEADERS_OR_DISTRICT, STEP, VOTE
+from gateway.routes.governance.votes import LEADERS, STEP, VOTE
 from gateway.routing.routes import Routes
 
 routes = Routes("ballots", "Taking part in a vote.")
@@ -72,7 +72,7 @@ routes.command(
 routes.command(
     f"{VOTE}/objections/<uuid:objection_id>/answer",
     votes.AnswerObjection,
-    LEADERS_OR_DISTRICT,
+    LEADERS,
     problems=(*STEP, *WORDS, "already_resolved"),
     example={"upheld": True, "reason": "经核对确有遗漏, 重新编制名册。"},
 )

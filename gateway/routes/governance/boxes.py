@@ -28,7 +28,7 @@ from gateway.schemas.derived import body_of
 routes = Routes("boxes", "Ballot boxes, which are counted in public and entered as totals.")
 
 _BOXES = f"{VOTE}/boxes"
-_COUNTERS = only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK)
+_COUNTERS = only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK, Role.DISPATCHER)
 _READERS = only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK, Role.DISPATCHER, Role.INSPECTOR)
 _ON_BOX = ("not_found", "conflict", "illegal_transition", "key_reused")
 _LIST_TIMEOUT_S = 30.0

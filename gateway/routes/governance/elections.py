@@ -5,7 +5,7 @@ from contracts.governance.queries import ListMandates
 from contracts.vocabulary import Role
 from gateway.auth.access import COMMITTEE, PUBLIC, only
 from gateway.routes.common import WORDS
-from gateway.routes.governance.votes import LEADERS_OR_DISTRICT, STEP, VOTE
+from gateway.routes.governance.votes import LEADERS, STEP, VOTE
 from gateway.routing.routes import Routes
 
 routes = Routes("elections", "Candidates in elections, and mandates for proxy voting.")
@@ -29,7 +29,7 @@ routes.command(
 routes.command(
     f"{VOTE}/candidates/withdrawals",
     elections.WithdrawCandidate,
-    LEADERS_OR_DISTRICT,
+    LEADERS,
     problems=(*STEP, "invalid"),
     example={"candidate": "c1"},
 )

@@ -26,9 +26,9 @@ routes = Routes("votes", "Votes, from the draft to the cases that carry out the 
 
 VOTE = "/votes/<uuid:vote_id>"
 STEP = ("not_found", "illegal_transition", "stale_version", "key_reused")
-# The members of an election committee are residents; governance knows who they are.
-LEADERS = only(Role.COMMITTEE, Role.RESIDENT)
-LEADERS_OR_DISTRICT = only(Role.COMMITTEE, Role.RESIDENT, Role.DISPATCHER)
+# Residents lead a vote as an election committee, and the district a recall; governance knows who does.
+LEADERS = only(Role.COMMITTEE, Role.RESIDENT, Role.DISPATCHER)
+_DRAFTERS = only(Role.COMMITTEE, Role.DISPATCHER)
 _SAME = (
     "vote_id",
     "community",
@@ -71,9 +71,7 @@ declare_csv_route(
     row=_build_csv_row,
 )
 routes.query(VOTE, GetVote, PUBLIC, public_api=True, finish=with_concerned, problems=("not_found",))
-routes.query(
-    f"{VOTE}/actions", ListVoteActions, LEADERS_OR_DISTRICT, public_api=True, problems=("not_found",)
-)
+routes.query(f"{VOTE}/actions", ListVoteActions, LEADERS, public_api=True, problems=("not_found",))
 _CONTENT = (*WORDS, "rule_unfit", "unknown_place", "unknown_subject", "not_repeatable", "no_run_off")
 _DRAFT = {
     "place": "c01",
@@ -87,12 +85,13 @@ _DRAFT = {
 
 
 def _find_for_recall(params: Mapping[str, Any]) -> dict[str, Any]:
-    """Look up the caller's committee and representatives, if the draft is a recall."""
+    """Look up the community's committee and representatives, if the draft is a recall."""
     if params.get("subject") != Subject.RECALL:
         return {}
-    registered = send_query(GetRepresentatives()).members
+    community = params["place"] if principal().has(Role.DISPATCHER) else principal().scope["community"]
+    registered = send_query(GetRepresentatives(community=community)).members
     found = votes.RecallFacts(
-        members=send_query(ListOfficeHolders(community=principal().scope["community"])),
+        members=send_query(ListOfficeHolders(community=community)),
         representatives=tuple(each.person_id for each in registered if each.seat is Seat.REPRESENTATIVE),
     )
     return {"found_for_recall": found}
@@ -101,7 +100,7 @@ def _find_for_recall(params: Mapping[str, Any]) -> dict[str, Any]:
 routes.command(
     "/votes",
     votes.DraftVote,
-    COMMITTEE,
+    _DRAFTERS,
     work_out=_find_for_recall,
     makes="vote",
     status=201,
@@ -112,7 +111,7 @@ routes.command(
 routes.command(
     f"{VOTE}/draft",
     votes.EditDraft,
-    COMMITTEE,
+    _DRAFTERS,
     work_out=_find_for_recall,
     problems=(*STEP, *_CONTENT),
     example=_DRAFT,
@@ -121,14 +120,14 @@ routes.command(f"{VOTE}/taking-back", votes.TakeBack, LEADERS, problems=STEP)
 routes.command(
     f"{VOTE}/study",
     votes.RecordStudy,
-    COMMITTEE,
+    _DRAFTERS,
     problems=(*STEP, *WORDS, "occurred_in_future"),
     example={"studied_on": "2026-03-02", "text": "经社区党委研究, 同意提交居民表决。"},
 )
 routes.command(
     f"{VOTE}/rule",
     votes.BindRule,
-    COMMITTEE,
+    _DRAFTERS,
     problems=(*STEP, "not_studied", "rule_unfit", "hearing_required"),
     example={"rule": "CN-2026.residents"},
 )
@@ -217,7 +216,7 @@ routes.command(
 routes.command(
     f"{VOTE}/voiding",
     votes.VoidVote,
-    LEADERS_OR_DISTRICT,
+    LEADERS,
     problems=(*STEP, *WORDS),
     example={"reason": "公告的议题表述有误, 须重新公告。"},
 )

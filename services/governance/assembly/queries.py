@@ -64,10 +64,11 @@ def get_assembly_record(database: Database, principal: Principal, query: GetAsse
 
 
 def list_representatives(
-    database: Database, principal: Principal, _query: GetRepresentatives
+    database: Database, principal: Principal, query: GetRepresentatives
 ) -> RepresentativeRegister:
-    """Return the register of the caller's community. Raises: Forbidden."""
-    community = require_community(principal, *_STAFF)
+    """Return the register of a community, by default the caller's. Raises: Forbidden."""
+    community = query.community or require_community(principal, *_STAFF)
+    authorize(principal, community, *_STAFF, Role.DISPATCHER)
     with database.reading() as connection:
         register = Registers.find(connection, [community]).get(community, Register(community=community))
         return build_register_view(connection, register)

@@ -28,8 +28,9 @@ def take_next_step(vote: Vote, uow: UnitOfWork) -> bool:
     papers = paper_repository.read_progress(uow.connection, vote.id)
     if papers.settled != papers.handed_in or _may_get_more_papers(vote, uow, handed_in=papers.handed_in):
         return False
+    role = Role.COMMITTEE if vote.district_leads_since is None else Role.DISPATCHER
     committee = Principal(
-        subject=vote.drafted_by, roles=frozenset({Role.COMMITTEE}), scope={"community": vote.community}
+        subject=vote.drafted_by, roles=frozenset({role}), scope={"community": vote.community}
     )
     if vote.state is State.CLOSED:
         step = counting.begin_count(vote, committee, now=uow.now)

@@ -17,8 +17,8 @@ from services.governance.topic import wording
 from services.governance.topic.subjects import get_subject
 from services.governance.topic.topic import Topic
 from services.governance.vote.guards import MAJOR_RULES, GuardInput
-from services.governance.vote.lifecycle import Row, State, Step, transition
-from services.governance.vote.recalled import refuse_own_recall
+from services.governance.vote.lifecycle import By, Row, State, Step, transition
+from services.governance.vote.recalled import is_district
 from services.governance.vote.recalls import validate_recall
 from services.governance.vote.vote import (
     ABSTAIN,
@@ -31,6 +31,7 @@ from services.governance.vote.vote import (
     Vote,
     apply_row,
     authorize_in_community,
+    authorize_in_vote,
     check_step,
 )
 from services.wording import fit_text
@@ -71,13 +72,17 @@ def draft(
     Raises: Forbidden, NotRepeatable, UnsuitableRule, TextTooShort, TextTooLong; for elections also
     TooManySeats, NoElection, NoRunOff, RunOffDiffers, RunOffExists.
     """
-    row = _check_draft(command, principal, None, Step.DRAFT, community, before=before, now=now)
+    # The district takes the committee's place if that does not act on a demand for a recall.
+    by_district = command.subject is Subject.RECALL and is_district(principal, community)
+    by = By.COMMITTEE if by_district else authorize_in_community(principal, community, Step.DRAFT, None)
+    row = _check_draft(command, principal, None, community, by=by, before=before, now=now)
     vote = Vote(
         id=command.vote_id,
         community=community,
         drafted_at=now,
         drafted_by=principal.subject,
         state=row.target,
+        district_leads_since=now if by_district else None,
         **_validate_draft(command, before)
         | validate_recall(command, principal, community=community, forms=before.forms),
     )
@@ -88,9 +93,9 @@ def _check_draft(
     command: commands.VoteContent,
     principal: Principal,
     state: State | None,
-    step: Step,
     community: str,
     *,
+    by: By,
     before: RelatedVotes,
     now: datetime,
 ) -> Row:
@@ -105,7 +110,7 @@ def _check_draft(
             field="roll_kind",
         )
     facts = GuardInput(
-        by=authorize_in_community(principal, community, step, state),
+        by=by,
         now=now,
         today=to_local_day(now),
         repeats=None if before.repeats is None else before.repeats.state.value,
@@ -118,7 +123,7 @@ def _check_draft(
         differs=_find_run_off_mismatch(command, before.election),
         run_off_exists=before.run_off_exists,
     )
-    return transition(state, step, facts)
+    return transition(state, Step.DRAFT if state is None else Step.EDIT, facts)
 
 
 def _validate_draft(command: commands.VoteContent, before: RelatedVotes) -> dict[str, Any]:
@@ -165,8 +170,11 @@ def edit(
     vote: Vote, command: commands.EditDraft, principal: Principal, *, before: RelatedVotes, now: datetime
 ) -> StepOutcome:
     """修改草案: replace a draft's content. Raises: IllegalTransition, and the refusals of `draft`."""
-    refuse_own_recall(vote.recalled, principal)
-    row = _check_draft(command, principal, vote.state, Step.EDIT, vote.community, before=before, now=now)
+    by = authorize_in_vote(vote, principal, Step.EDIT)
+    row = _check_draft(command, principal, vote.state, vote.community, by=by, before=before, now=now)
+    keeps_member = vote.recalled is None or command.recalls == vote.recalled.person_id
+    if vote.subject is Subject.RECALL and not (command.subject is Subject.RECALL and keeps_member):
+        raise Forbidden("a committee cannot call off a recall; ask the district centre to void it")
     # A recall that names nobody may be older than the election, and then keeps its form.
     is_unnamed = vote.subject is Subject.RECALL and vote.recalled is None and not command.recalls
     forms = () if is_unnamed and command.roll_kind is vote.roll_kind else before.forms

@@ -12,6 +12,7 @@ from services.governance.vote import (
     paper_queries,
     queries,
     result_handlers,
+    stalled_recalls,
     timers,
     todos,
 )
@@ -40,6 +41,7 @@ VOTES = Feature(
     timers=(
         WhenDue("run_votes", timers.run_all),
         Every("remind_of_counts", timers.remind_all, seconds=60.0),
+        Every("pass_stalled_recalls", stalled_recalls.pass_to_district, seconds=60.0),
         AfterChanges("sign_bundles", _sign_bundles, seconds=1.0),
         AfterChanges("sweep_ballot_boxes", timers.sweep_boxes, seconds=5.0),
     ),

@@ -52,6 +52,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     online ballots, and so can be entered again.
 
     `is_round` is true in the election of a whole committee, and `shares_roll` in its later rounds.
+    `ends_by` is the latest end of voting that a committee may announce for a recall.
 
     `online_ends_at` is set until the online ballots have been compared with `min_online_ballots`.
     """
@@ -102,6 +103,7 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     is_outdated: bool = False
     complaint_upheld_at: datetime | None = None
     shares_roll: bool = False
+    ends_by: datetime | None = None
     with_boxes: bool = False
     online_until: datetime | None = None
     polls_open_at: datetime | None = None
@@ -356,6 +358,15 @@ def require_plausible_times(facts: GuardInput) -> None:
     for name, end in (("closes_at", closes_at), ("extended_until", facts.extended_until)):
         if end is not None and end > facts.now + _FAR:
             raise PleaseConfirm(f"more than {_FAR.days} days ahead", field=name)
+
+
+def require_recall_not_delayed(facts: GuardInput) -> None:
+    """Voting on a recall that a committee leads ends within 60 days of its draft. Raises: TimesNotInOrder."""
+    for name, end in (("closes_at", facts.closes_at), ("extended_until", facts.extended_until)):
+        if end is not None and facts.ends_by is not None and end > facts.ends_by:
+            raise TimesNotInOrder(
+                "a recall ends within 60 days of its start; choose an earlier time", field=name
+            )
 
 
 def require_timely_notice(facts: GuardInput) -> None:

@@ -17,9 +17,10 @@ from contracts.governance.views.rules import Subject
 from contracts.governance.views.votes import About, ObjectionReceipt, VoteReceipt
 from contracts.registry.events import RollAnswered
 from contracts.rpc import Command
+from contracts.vocabulary import Role
 from services.governance.authority import require_account
 from services.governance.live_notices import publish_news
-from services.governance.reference.reorganisations import has_ended, refuse_if_ended
+from services.governance.reference.reorganisations import has_ended, is_active, refuse_if_ended
 from services.governance.reference.repository import Grids
 from services.governance.roll.repository import Entries, RollEntryRow, Rolls
 from services.governance.roll.roll import add_chunk, build_request, find_mismatch, is_expected
@@ -328,7 +329,9 @@ def _resolve_grid[Content: commands.VoteContent](content: Content, uow: UnitOfWo
 
 def _find_community(place: str, uow: UnitOfWork) -> str:
     """Return the community of a place, which is a community or a grid. Raises: UnknownPlace."""
-    if place == uow.principal.scope.get("community"):
+    if place == uow.principal.scope.get("community") or (
+        uow.principal.has(Role.DISPATCHER) and is_active(uow.connection, place)
+    ):
         return place
     grid = uow.store(Grids).get(place)
     if grid is None or grid.community is None or not grid.exists(uow.now):

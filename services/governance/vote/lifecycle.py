@@ -182,13 +182,14 @@ TABLE: tuple[Row, ...] = (
     command(State.ROLL_FROZEN, Step.GIVE_NOTICE, State.NOTICED, _COMMITTEE,
             guard=(election_guards.require_candidates_named, guards.require_times_in_order,
                    guards.require_plausible_times, guards.check_polling_times,
+                   guards.require_recall_not_delayed,
                    guards.require_timely_notice, roll_guards.require_roll_shown_long_enough),
             limit="notice days and roll days of the rule", emits=VoteAnnounced),
     command(State.NOTICED, Step.CORRECT_NOTICE, State.NOTICED, _COMMITTEE,
             guard=(guards.require_strict_enough_rule, guards.require_hearing_held,
                    guards.require_times_in_order, guards.require_plausible_times,
                    guards.check_polling_times, guards.require_timely_notice,
-                   roll_guards.require_roll_shown_long_enough),
+                   guards.require_recall_not_delayed, roll_guards.require_roll_shown_long_enough),
             limit="notice days and roll days of the rule", emits=VoteNoticeCorrected),
     timer(State.NOTICED, Step.OPEN, State.OPEN, _SYSTEM, when=guards.is_opening_due),
     timer(State.OPEN, Step.END_ONLINE, State.OPEN, _SYSTEM, when=guards.is_online_end_due,
@@ -222,7 +223,7 @@ TABLE: tuple[Row, ...] = (
                    election_guards.require_voiding_period_over, guards.require_no_work_items),
             limit="publication days of the rule"),
     command(State.CERTIFIED, Step.ADD_WORK, State.CERTIFIED, _COMMITTEE, emits=ResolutionCertified),
-    # A committee may void its own vote until it opens; afterwards only the guidance centre may.
+    # A committee may void its own vote until it opens, unless it is a recall. The guidance centre always may.
     *list[Row](command(state, Step.VOID, State.VOIDED, _COMMITTEE | _DISPATCHER)
                for state in (State.DRAFT, State.STUDIED, State.RULE_BOUND, State.ROLL_REQUESTED,
                              State.ROLL_PUBLISHED, State.ROLL_FROZEN)),

@@ -62,6 +62,7 @@ vote = sa.Table(
     sa.Column("presiding", JSONB, nullable=False, server_default="[]"),
     sa.Column("representatives", ARRAY(UUID), nullable=False, server_default="{}"),
     sa.Column("recalled", JSONB),
+    sa.Column("district_leads_since", _TIME),
     sa.Column("posts", JSONB, nullable=False, server_default="[]"),
     sa.Column("slate", JSONB, nullable=False, server_default="[]"),
     sa.Column("post_results", JSONB, nullable=False, server_default="[]"),

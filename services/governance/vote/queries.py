@@ -51,7 +51,7 @@ from services.governance.vote.box_repository import find_polling
 from services.governance.vote.departed import list_dead_candidates, list_departed
 from services.governance.vote.drafting import list_doubted_subjects, match_subjects
 from services.governance.vote.errors import UnknownVote
-from services.governance.vote.lifecycle import State
+from services.governance.vote.lifecycle import By, State
 from services.governance.vote.mandate_repository import list_own_mandates
 from services.governance.vote.paper_repository import read_progress
 from services.governance.vote.proxies import drop_lapsed
@@ -85,6 +85,7 @@ _SAME = (
     "void_reason",
     "version",
     "election_id",
+    "district_leads_since",
     "posts",
     "polls_open_at",
     "online_until",
@@ -148,7 +149,7 @@ def list_vote_actions(database: Database, principal: Principal, query: ListVoteA
 
 
 def _is_own_committee(vote: Vote, principal: Principal) -> bool:
-    is_at_home = vote.election_id is not None or principal.scope.get("community") == vote.community
+    is_at_home = vote.led_by != By.COMMITTEE or principal.scope.get("community") == vote.community
     return is_at_home and is_leader(vote, principal)
 
 

@@ -11,13 +11,14 @@ from contracts.governance.commands import votes as commands
 from contracts.governance.commands.assemblies import Action
 from contracts.governance.events import MemberRecalled
 from contracts.governance.views.votes import About, BallotMode, CertifiedVote, VoteReceipt
-from services.governance.authority import authorize_actor, require_account
+from contracts.vocabulary import Role
+from services.governance.authority import Actor, require_account
 from services.governance.decided_work.handlers import commission_all
 from services.governance.decided_work.work import Origin, Source
 from services.governance.reference.repository import Categories, Grids
 from services.governance.topic.errors import UnknownTopic
 from services.governance.topic.handlers import save as save_topic
-from services.governance.topic.lifecycle import Step, roles_of
+from services.governance.topic.lifecycle import Step
 from services.governance.topic.news import notify_of_outcome
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide
@@ -209,12 +210,12 @@ def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
     """Mark a topic as decided, adopted or not, on behalf of the committee that holds the vote.
 
     If a reorganisation has moved the vote with its grid, the committee and the topic belong to different
-    communities. Raises: UnknownTopic, Forbidden, IllegalTransition.
+    communities. Raises: UnknownTopic, IllegalTransition.
     """
     topic = uow.store(Topics).get(topic_id)
     if topic is None:
         raise UnknownTopic
-    by = authorize_actor(uow.principal, *roles_of(Step.DECIDE, topic.state), community=community)
+    by = Actor(require_account(uow.principal), Role.COMMITTEE, community)
     save_topic(decide(topic, by=by.role), uow, step=Step.DECIDE, by=by)
 
 

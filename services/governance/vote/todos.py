@@ -1,15 +1,10 @@
-"""The votes that wait for the committee, and the complaints about elections, as to-dos."""
+"""The votes that wait for the committee or the district, and the complaints about elections, as to-dos."""
 
 from collections.abc import Iterator
 
 import sqlalchemy as sa
 
-from chassis.data.sql import (
-    Query,
-    inline,
-    is_one_of,
-    text_at,
-)
+from chassis.data.sql import Query, inline, is_one_of, text_at
 from chassis.features import SelectedTodos
 from chassis.principal import Principal
 from contracts.governance.views.votes import About
@@ -20,6 +15,8 @@ from services.governance.vote.actions import NEXT_STEP
 from services.governance.vote.lifecycle import State
 from services.governance.vote.models import objection, vote, vote_timeline
 from services.governance.vote.reads import COMPLAINT_DAYS
+from services.governance.vote.recalled import TO_TAKE_STEP
+from services.governance.vote.stalled_recalls import IS_RECALL, PASSES_AT
 from services.todos import NOW, select_todos
 
 _vote, _objection, _entry = vote.c, objection.c, vote_timeline.c
@@ -46,7 +43,10 @@ _CAN_GO_ON_AT = sa.case(
         days_after(_vote.published_at, text_at(_vote.rule, "publication_days")),
     ),
     (is_one_of(_vote.state, NEXT_STEP), NOW),
+    # A roll that could not be compiled must not let a recall's time run out unseen.
+    (sa.and_(IS_RECALL, _vote.state == inline(State.ROLL_REQUESTED)), NOW),
 )
+_WAITS = sa.and_(_vote.election_id.is_(None), sa.or_(_CAN_GO_ON_AT <= NOW, sa.exists().where(_IS_OPEN)))
 
 
 def _select_votes(principal: Principal) -> Iterator[Query]:
@@ -54,9 +54,29 @@ def _select_votes(principal: Principal) -> Iterator[Query]:
     days = sa.func.nullif(text_at(_vote.rule, "ruling_days"), inline("0"))
     first = sa.select(sa.func.min(_objection.raised_at)).where(_IS_OPEN, _IS_TO_ROLL).scalar_subquery()
     query = select_decisions(
-        TodoKind.VOTE, vote, principal, since=_STATE_SINCE, due_at=days_after(first, days)
+        TodoKind.VOTE,
+        vote,
+        principal,
+        since=_STATE_SINCE,
+        due_at=sa.func.least(days_after(first, days), PASSES_AT),
     )
-    yield query.where(_vote.election_id.is_(None), sa.or_(_CAN_GO_ON_AT <= NOW, sa.exists().where(_IS_OPEN)))
+    is_about_other = text_at(_vote.recalled, "account_id").is_distinct_from(principal.subject)
+    yield query.where(_WAITS, _vote.district_leads_since.is_(None), is_about_other)
+
+
+def _select_recalls(_principal: Principal) -> Iterator[Query]:
+    """Select the recalls that the district leads; it has a week for each step."""
+    objected = sa.select(sa.func.min(_objection.raised_at)).where(_IS_OPEN).scalar_subquery()
+    is_on_display = is_one_of(_vote.state, (State.ROLL_PUBLISHED, State.PUBLISHED))
+    waits_from = sa.func.least(
+        objected, sa.case((is_on_display, _CAN_GO_ON_AT), (_CAN_GO_ON_AT.is_not(None), _STATE_SINCE))
+    )
+    since = sa.func.greatest(_vote.district_leads_since, waits_from, type_=_vote.drafted_at.type)
+    named = {name: _vote[name] for name in ("title", "state", "community")}
+    query = select_todos(
+        TodoKind.VOTE, subject_id=_vote.id, since=since, due_at=since + TO_TAKE_STEP, **named
+    )
+    yield query.where(_WAITS, _vote.district_leads_since.is_not(None))
 
 
 def _select_complaints(_principal: Principal) -> Iterator[Query]:
@@ -75,5 +95,6 @@ def _select_complaints(_principal: Principal) -> Iterator[Query]:
 
 TODOS = (
     SelectedTodos((TodoKind.VOTE,), (Role.COMMITTEE,), _select_votes),
+    SelectedTodos((TodoKind.VOTE,), (Role.DISPATCHER,), _select_recalls),
     SelectedTodos((TodoKind.ELECTION,), (Role.DISPATCHER,), _select_complaints),
 )

@@ -31,7 +31,13 @@ from services.governance.rule.rules import hash_rule
 from services.governance.topic.wording import SubjectMatch
 from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import By, Row, State, Step, roles_of, transition
-from services.governance.vote.recalled import Recalled, is_recalled, refuse_own_recall
+from services.governance.vote.recalled import (
+    TO_END_VOTING,
+    Recalled,
+    is_district,
+    is_recalled,
+    refuse_own_recall,
+)
 from services.wording import fit_text
 
 MIN_TEXT_LENGTH, MAX_TITLE_LENGTH, MAX_TEXT_LENGTH = 2, 200, 5_000
@@ -133,6 +139,7 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     presiding: tuple[Presiding, ...] = ()
     representatives: tuple[UUID, ...] = ()
     recalled: Recalled | None = None
+    district_leads_since: datetime | None = None
     posts: tuple[PostSeats, ...] = ()
     slate: tuple[Nominee, ...] = ()
     post_results: tuple[PostResult, ...] = ()
@@ -144,7 +151,9 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def led_by(self) -> str:
-        """The committee that leads the vote, under the name that a correction uses for it."""
+        """Who leads the vote, under the name that a correction uses for them."""
+        if self.district_leads_since is not None:
+            return By.DISPATCHER
         return By.COMMITTEE if self.election_id is None else "election_committee"
 
     @property
@@ -238,6 +247,9 @@ def build_guard_input(vote: Vote, *, by: str, now: datetime, **more: Any) -> Gua
         second_chance_until=vote.second_chance_until,
         have_polls_opened=vote.polls_open_at is not None and vote.polls_open_at <= now,
         is_round=vote.election_id is not None,
+        ends_by=vote.drafted_at + TO_END_VOTING
+        if vote.subject is Subject.RECALL and vote.district_leads_since is None
+        else None,
         shares_roll=vote.roll_id is not None and not vote.rolls and vote.election_id is not None,
     )
     return msgspec.structs.replace(facts, **more)
@@ -262,15 +274,19 @@ def authorize_in_vote(vote: Vote, principal: Principal, step: Step) -> By:
     """Return the role in which the caller may take a step of a vote. Raises: Forbidden.
 
     In a round of an election, the election committee takes the place of the residents' committee, which has
-    no role there.
+    no role there. So does the district in a recall that it leads, and only the district voids a recall.
     """
     refuse_own_recall(vote.recalled, principal)
-    if vote.election_id is None:
+    if vote.subject is Subject.RECALL and step is Step.VOID and not is_district(principal, vote.community):
+        raise Forbidden("a committee cannot call off a recall; ask the district centre to void it")
+    if vote.led_by == By.COMMITTEE:
         return authorize_in_community(principal, vote.community, step, vote.state)
     roles = roles_of(step, vote.state)
     if By.COMMITTEE in roles and is_leader(vote, principal):
         return By.COMMITTEE
     if By.COMMITTEE in roles and not principal.has(*(roles - {By.COMMITTEE})):
+        if vote.district_leads_since is not None:
+            raise Forbidden("the district leads this recall now; ask the district centre")
         raise Forbidden("only the election committee may do this")
     return authorize(principal, vote.community, *(roles - {By.COMMITTEE}))
 
@@ -283,6 +299,8 @@ def is_leader(vote: Vote, principal: Principal) -> bool:
     """
     if is_recalled(vote.recalled, principal):
         return False
+    if vote.district_leads_since is not None:
+        return is_district(principal, vote.community)
     if vote.election_id is None:
         return principal.has(Role.COMMITTEE) and vote.community in principal.communities
     has_won = vote.published_at is not None and any(
@@ -450,7 +468,7 @@ def correct_notice(
     }
     if vote.recalled is not None and texts["title"] != vote.title:
         raise Invalid(
-            "the title of a recall names the member; to recall somebody else, void it and begin again",
+            "the title of a recall names the member; to recall somebody else, have the district void it",
             field="title",
         )
     return StepOutcome(msgspec.structs.replace(step.vote, **texts), step.row)

@@ -35,7 +35,7 @@ def may_confirm_ending(principal: Principal, committee: Committee, holder: Holde
 
 
 def may_reject_ending(principal: Principal, committee: Committee, holder: Holder) -> bool:
-    """Return whether the caller may drop the recorded end of a post. Only a correction undoes an appraisal."""
+    """Return whether the caller may drop the recorded end of a post. An appraisal is corrected instead."""
     ending = holder.ending
     return ending is not None and not ending.is_by_appraisal and _oversees(principal, committee)
 

@@ -29,7 +29,7 @@ class IssuedInvitation(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Ending(msgspec.Struct, frozen=True, kw_only=True):
-    """The end of a post as the account `by` has recorded it. It takes effect when somebody else confirms it."""
+    """The end of a post as the account `by` has recorded it; somebody else has to confirm it."""
 
     at: datetime
     by: UUID | None

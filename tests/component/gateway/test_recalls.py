@@ -45,3 +45,6 @@ def test_article_20_a_recall_carries_what_the_gateway_found_and_nothing_the_call
     assert sent.command.found_for_recall == found
     claimed = RECALL | {"found_for_recall": {"members": [], "representatives": []}}
     assert code_of(cell.post("/votes", claimed, token=token)) == "invalid"
+
+    assert cell.post("/votes", RECALL | {"place": "c02"}, token=cell.token("dispatcher")).status_code == 201
+    assert [each.query.community for each in cell.rpc.asked[-3:-1]] == ["c02", "c02"]

@@ -14,10 +14,15 @@ from contracts.governance.commands import committee_elections as commands
 from contracts.governance.views.rules import Subject
 from contracts.registry.events import SupervisorsChanged
 from contracts.registry.views.committees import OfficeHolder
+from contracts.todo_queries import ListGovernanceTodos
+from contracts.todos import TodoKind
 from contracts.vocabulary import RollKind
 from services.governance.assembly.repository import Assemblies
 from services.governance.election.result_day import follow_results
 from services.governance.service import EVENTS
+from services.governance.vote.stalled_recalls import pass_to_district
+from services.todos import list_todos
+from tests.integration.governance.asking import know_places
 from tests.integration.governance.election.test_committee_elections import events, hold_run_off, published_tie
 from tests.integration.governance.election.test_elections import verified
 from tests.support import committee_election as election
@@ -147,6 +152,68 @@ def test_article_20_over_two_thirds_of_the_representatives_decide_a_recall(
     recalled = [each["person_id"] for each in events(database, "member_recalled")]
     assert recalled == [str(DIRECTOR.person_id)] * (state == "certified")
     verified(database, VOTE, tmp_path)
+
+
+def list_due(database, who):
+    """Return in how many days each of somebody's votes is due, after the timer has run."""
+    pass_to_district(database)
+    found = list_todos(database, who, ListGovernanceTodos(kinds=(TodoKind.VOTE,), limit=9)).items
+    return [round((each.due_at - now(database)) / DAY) for each in found]
+
+
+def test_a_committee_neither_calls_off_nor_postpones_its_recall(database):
+    elect(database)
+    electing.freeze(database, rule="CN-2026.recall", **NAMED)
+    assert electing.lead(database, votes.VoidVote, reason="不办了")["code"] == "forbidden"
+    late = {"opens_at": now(database) + DAY, "closes_at": now(database) + 61 * DAY}
+    assert electing.lead(database, votes.GiveNotice, **late)["fields"] == {"field": "closes_at"}
+    pass_time(database, 20 * DAY)
+    assert [electing.lead(database, votes.TakeBack)["state"] for _ in range(3)][-1] == "draft"
+    other = {
+        name: getattr(drafting(**NAMED), name) for name in ("place", "roll_kind", "mode", "title", "text")
+    }
+    for subject in (Subject.QUESTION, Subject.RECALL):
+        edited = electing.lead(database, votes.EditDraft, subject=subject, found_for_recall=FACTS, **other)
+        assert edited["code"] == "forbidden"
+    member = replace(COMMITTEE, subject=str(DIRECTOR.account_id))
+    assert [list_due(database, each) for each in (COMMITTEE, member, DISTRICT)] == [[10], [], []]
+    assert electing.lead(database, votes.BindRule, by=DISTRICT, rule="CN-2026.recall")["code"] == "forbidden"
+    pass_time(database, 10 * DAY)
+    assert [list_due(database, each) for each in (COMMITTEE, DISTRICT)] == [[], [7]]
+    bound = [
+        electing.lead(database, votes.BindRule, by=each, rule="CN-2026.recall")
+        for each in (COMMITTEE, DISTRICT)
+    ]
+    assert [each.get("code") for each in bound] == ["forbidden", None]
+
+
+@pytest.mark.parametrize("is_published", [False, True])
+def test_the_district_finishes_a_recall_that_the_committee_leaves_lying(database, tmp_path, is_published):
+    elect(database)
+    electing.freeze(database, rule="CN-2026.recall", **NAMED)
+    hold(database, 8, 1)
+    days = electing.seen(database).rule_data.publication_days
+    if is_published:
+        electing.lead(database, votes.PublishResult)
+    pass_time(database, (13 + days if is_published else 6) * DAY)
+    assert [list_due(database, each) for each in (COMMITTEE, DISTRICT)] == [[1], []]
+    pass_time(database, DAY)
+    assert [list_due(database, each) for each in (COMMITTEE, DISTRICT)] == [[], [7]]
+    assert electing.lead(database, votes.RecountVote)["code"] == "forbidden"
+    if not is_published:
+        electing.lead(database, votes.PublishResult, by=DISTRICT)
+        pass_time(database, days * DAY)
+    assert electing.lead(database, votes.CertifyVote, by=DISTRICT)["state"] == "certified"
+    assert len(events(database, "member_recalled")) == 1
+    verified(database, VOTE, tmp_path)
+
+
+def test_the_district_starts_a_recall_and_no_other_vote(database):
+    know_places(database)
+    elect(database)
+    assert ask(database, drafting(), by=DISTRICT)[0]["code"] == "forbidden"
+    assert ask(database, drafting(**NAMED, command_id=uuid4()), by=DISTRICT)[0]["state"] == "draft"
+    assert [list_due(database, each) for each in (COMMITTEE, DISTRICT)] == [[], [7]]
 
 
 def test_nobody_is_recalled_under_another_name(database):

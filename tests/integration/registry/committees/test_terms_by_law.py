@@ -81,7 +81,7 @@ def on_post(c02, command, by, **fields):
     return do(c02.database, command(command_id=uuid4(), **post, **fields), by=by)[0].get("code")
 
 
-def decide(c02, by, confirmed=True):
+def decide(c02, by, *, confirmed=True):
     return on_post(c02, DecideEndOfPost, by, confirmed=confirmed)
 
 

@@ -16,7 +16,8 @@ export function openTargets(vote: VoteView): About[] {
 type Answerer = 'committee' | 'electionCommittee' | 'district'
 
 /** Return who answers an objection (居委会组织法, articles 16 and 22). */
-export function answererOf({ election_id }: VoteView, about: About): Answerer {
+export function answererOf({ election_id, district_leads_since }: VoteView, about: About): Answerer {
+  if (district_leads_since) return 'district'
   if (!election_id) return 'committee'
   return about === 'roll' ? 'electionCommittee' : 'district'
 }

@@ -22,6 +22,7 @@ import NextStep from './NextStep.vue'
 import ObjectionForm from '../../decisions/objections/ObjectionForm.vue'
 import Objections from '../../decisions/objections/Objections.vue'
 import PaperBallotCounts from './PaperBallotCounts.vue'
+import { t as recallWords } from './recall/words'
 import Result from './Result.vue'
 import Roll from '../../decisions/roll/Roll.vue'
 import RowLink from './RowLink.vue'
@@ -148,6 +149,7 @@ async function refresh() {
       <p v-if="vote.subject !== 'question' && vote.roll && !vote.opens_at">
         {{ (vote.subject === 'recall' ? t.recallDay : t.electionDay)(formatFullDate(vote.roll.as_of)) }}
       </p>
+      <p v-if="vote.district_leads_since">{{ recallWords.districtLeads(formatFullDate(vote.district_leads_since)) }}</p>
       <p v-if="isElection(vote) && !ballotCount">{{ t.seats(vote.seats) }}</p>
       <p v-if="vote.void_reason && !ballotCount" class="fault">{{ vote.void_reason }}</p>
       <DoubtedSubjects v-if="vote.doubted_subjects?.length" :codes="vote.doubted_subjects" />

@@ -1,12 +1,13 @@
 <script setup lang="ts">
 import { Vote } from '@lucide/vue'
-import { computed, ref } from 'vue'
+import { computed, defineAsyncComponent, ref } from 'vue'
 import { useCustomQuery } from '../../api/query'
 import { communities, nameOfCode, readNames } from '../../district/names'
 import CommitteeForm from '../../elections/committee/CommitteeForm.vue'
 import { hasEnded } from '../../elections/election'
 import { electionTitle, t as electionWords } from '../../elections/words'
 import SelectField from '../../forms/SelectField.vue'
+import { useChoice } from '../../router/choice'
 import { navigate } from '../../router/router'
 import { isOffered } from '../../session/session'
 import { isPast } from '../../time/clock'
@@ -21,18 +22,22 @@ import Frame from '../Frame.vue'
 import { loadOverseenElections, type OverseenElection } from './waiting'
 import { t } from './words'
 
-// The district's list of the elections of residents' committees, with what waits for it.
+// The district's list of the elections of residents' committees, with what waits for it, and their recalls.
+
+const Recalls = defineAsyncComponent(() => import('./Recalls.vue'))
+const Recall = defineAsyncComponent(() => import('../decisions/Vote.vue'))
+const { chosen: recallId, choose } = useChoice()
 
 const electionsQuery = useCustomQuery(() => 'overseen-elections', { ask: loadOverseenElections })
 const elections = computed(() => electionsQuery.data.value ?? [])
 const isElecting = (code: string): boolean =>
   elections.value.some(({ election }) => election.community === code && !hasEnded(election))
-const communityOptions = computed(() =>
-  communities.value
-    .filter(each => isOffered(each) && !isElecting(each.code))
-    .map(each => ({ value: each.code, label: nameOf(each) })),
+const allOptions = computed(() =>
+  communities.value.filter(isOffered).map(each => ({ value: each.code, label: nameOf(each) })),
 )
+const communityOptions = computed(() => allOptions.value.filter(({ value }) => !isElecting(value)))
 const community = ref('')
+const recallCommunity = ref('')
 void readNames()
 
 /** Return what waits for the district in an election; empty if nothing does. */
@@ -48,7 +53,8 @@ function describeTask({ election, unanswered }: OverseenElection): string {
 
 <template>
   <Frame :title="t.title">
-    <PageLayout :heading="t.title" narrow>
+    <Recall v-if="recallId" :key="recallId" :vote-id="recallId" />
+    <PageLayout v-else :heading="t.title" narrow>
       <Listing :query="electionsQuery" :empty="!elections.length" :empty-text="t.nothing">
         <ul v-if="elections.length" class="item-rows">
           <li v-for="each in elections" :key="each.election.election_id">
@@ -76,6 +82,13 @@ function describeTask({ election, unanswered }: OverseenElection): string {
           :community="community"
           @done="navigate(`/elections/${$event}`)"
         />
+      </Fold>
+      <Fold :label="t.recalls">
+        <p>{{ t.recallsHow }}</p>
+        <SelectField v-model="recallCommunity" :label="t.recallCommunity" :options="allOptions">
+          <option value="">{{ t.choose }}</option>
+        </SelectField>
+        <Recalls v-if="recallCommunity" :key="recallCommunity" :community="recallCommunity" @open="choose" />
       </Fold>
     </PageLayout>
   </Frame>

@@ -10,6 +10,9 @@ const zh = {
   awaitsOffice: '结果已确认，等待登记就职',
   record: '为社区登记选举委员会',
   recordHow: '通常由居委会登记。居委会没有登记或无法登记的，可以在这里办理。',
+  recalls: '罢免居委会成员',
+  recallsHow: '通常由居委会发起。居委会收到书面联名却不发起的，可以在这里发起，由区指导中心主持到底。',
+  recallCommunity: '成员所在社区',
   community: '社区',
   choose: '请选择',
 }
@@ -24,6 +27,9 @@ const en: typeof zh = {
   awaitsOffice: 'The result is final, and the winners have yet to take office',
   record: 'Record a community’s election committee',
   recordHow: 'The residents’ committee usually does this. Do it here if it will not or cannot.',
+  recalls: 'Recalls',
+  recallsHow: 'The committee usually starts a recall. If it ignores a signed demand, start it here, and lead it to its end.',
+  recallCommunity: 'The member’s community',
   community: 'Community',
   choose: 'Choose',
 }

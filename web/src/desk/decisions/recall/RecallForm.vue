@@ -5,7 +5,6 @@ import { DraftVoteLimits } from '../../../api/lengths'
 import { useCustomQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { TermView } from '../../../api/types'
-import { MAX_DAYS_AHEAD } from '../../../elections/days'
 import { t as office } from '../../../elections/office/words'
 import AppForm from '../../../forms/AppForm.vue'
 import CheckboxField from '../../../forms/CheckboxField.vue'
@@ -22,14 +21,16 @@ import { NOT_SENT } from '../vote/announcing'
 import { t } from './words'
 
 /** 罢免: starts the recall of a member, which is put to those who elected them. */
-const { matter } = defineProps<{ matter: Matter }>()
+const props = defineProps<{ matter: Pick<Matter, 'title' | 'text'>; community?: string }>()
 const emit = defineEmits<{ done: [id: string] }>()
 
 type Form = keyof typeof t.forms
 /** The value of `member` for somebody who was elected outside this system. */
 const OTHER = 'other'
 const DEFAULT_DAYS_AHEAD = 10
-const community = account.value!.community!
+/** Voting has to end within 60 days. */
+const MAX_DAYS_AHEAD = 59
+const community = props.community ?? account.value!.community!
 
 async function loadMembers({ election_id, posts }: TermView) {
   const { rounds } = await api.get(url('/elections/{election_id}', { election_id }))
@@ -50,13 +51,13 @@ const committeeQuery = useCustomQuery(() => `recall ${community}`, {
 const committee = committeeQuery.data
 
 const form = useForm({
-  draft: `new-recall ${matter.title}`,
+  draft: `new-recall ${props.matter.title}`,
   initial: {
     ...NOT_SENT,
     member: '',
     name: '',
     form: 'adults' as Form,
-    text: matter.text,
+    text: props.matter.text,
     isDemanded: false,
     day: localDay(DEFAULT_DAYS_AHEAD),
   },

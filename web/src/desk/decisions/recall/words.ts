@@ -14,7 +14,8 @@ const zh = {
   textHow: '会公开。被提出罢免的成员有权申辩。',
   day: '投票日',
   isDemanded: '已核对书面联名：十分之一以上的选民或户的代表，或者三分之一以上的居民代表',
-  standAside: '被提出罢免的成员不得经办本次投票，请由其他成员办理。',
+  standAside: '被提出罢免的成员不得经办本次投票，请由其他成员办理。居委会30天内未发布公告的，改由区指导中心主持。',
+  districtLeads: (day: string): string => `自${day}起，这次罢免由区指导中心主持。`,
   begin: '发起罢免并公布名册',
 }
 
@@ -34,7 +35,8 @@ const en: typeof zh = {
   day: 'Day of voting',
   isDemanded:
     'I have checked the signed demand: a tenth of the electors or households, or a third of the representatives',
-  standAside: 'The member concerned must leave the running of this vote to the others.',
+  standAside: 'The member concerned must leave the running of this vote to the others. If the committee gives no notice within 30 days, the district takes over.',
+  districtLeads: day => `The district has led this recall since ${day}.`,
   begin: 'Start the recall and publish the roll',
 }
 
