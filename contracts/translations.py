@@ -100,6 +100,15 @@ SENTENCES = {
     "a recall ends within 60 days of its start; choose an earlier time": (
         "罢免的投票须在发起后60天内结束，请选择更早的时间"
     ),
+    "a joint conference decides this dispute; record it on that meeting's page": (
+        "这项异议由联席会议决议，请在该次会议的页面上登记"
+    ),
+    "the meeting's day has not come; if it was held earlier, correct the notice first": (
+        "还没到开会的日期；会议提前召开的，请先更正通知"
+    ),
+    "this meeting was held already; choose today or an earlier day": (
+        "这次会议已经召开，请选择今天或更早的日期"
+    ),
     "you cannot run your own recall; ask another member of the committee": (
         "不能经办对本人的罢免，请由居委会其他成员办理"
     ),

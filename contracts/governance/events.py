@@ -44,7 +44,8 @@ class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
 
     `owner_id` is the account that is responsible for the resolution and is asked about the result. `due_on`
     is the day by which the work is to be done, if the resolution names one. `meaning` is the one that the
-    category's code had when it was chosen, unless that is the first.
+    category's code had when it was chosen, unless that is the first. `lead` is the department that a joint
+    conference has named.
     """
 
     type: ClassVar[str] = "governance.resolution.certified.v1"
@@ -57,6 +58,7 @@ class ResolutionCertified(msgspec.Struct, frozen=True, kw_only=True):
     at: datetime
     due_on: date | None = None
     meaning: int | msgspec.UnsetType = msgspec.UNSET
+    lead: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class RollRequested(msgspec.Struct, frozen=True, kw_only=True):
@@ -305,6 +307,7 @@ class TaskNews(StrEnum):
     REOPENED = "reopened"
     DISPUTED = "disputed"
     RETRACTED = "retracted"
+    REFERRED = "referred"
     RULED = "ruled"
     RELEASED = "released"
 

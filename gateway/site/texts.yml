@@ -94,6 +94,10 @@ conferences: { zh: "联席会议", en: "Joint conferences" }
 conference_present: { zh: "应到{members}人，实到{present}人", en: "{present} of {members} members" }
 conference_cases: { zh: "上会案件", en: "Cases" }
 conference_outcomes: { zh: "交部门办理{adopted}件，不再办理{declined}件，留待下次会议{deferred}件", en: "{adopted} given to a department, {declined} ended, {deferred} left for the next meeting" }
+conference_case: { zh: "交部门办理的第{number}件案件", en: "Case {number} that was given to a department" }
+conference_task_withdrawn: { zh: "撤销委托事项：{text}", en: "Task withdrawn: {text}" }
+conference_task_confirmed: { zh: "维持委托事项：{text}", en: "Task confirmed: {text}" }
+conference_task_funded: { zh: "为委托事项追加经费：{text}", en: "More funding for a task: {text}" }
 courtyards: { zh: "楼院里的事", en: "In the courtyards" }
 consultation: { zh: "楼院议事", en: "Consultation" }
 small_hearing: { zh: "楼院听证", en: "Small hearing" }
@@ -122,6 +126,7 @@ of_representatives: { zh: "居民代表会议", en: "Representative assembly" }
 corrected_from: { zh: "更正前：{earlier}", en: "Before the correction: {earlier}" }
 vote: { zh: "投票", en: "Vote" }
 work: { zh: "交办的事", en: "Work that was assigned" }
+work_due: { zh: "{day}前完成", en: "Due by {day}" }
 supporters: { zh: "{count}人附议", en: "{count} in support" }
 hearing_needed: { zh: "决定之前要先听证。", en: "A hearing comes before the decision." }
 reason: { zh: "理由", en: "Reason" }

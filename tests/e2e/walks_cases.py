@@ -460,7 +460,7 @@ def made_by_a_resolution(trail: Trail) -> None:
     assert meeting.status_code == 201, meeting.text
     certified = dispatcher.post(
         f"/conference/meetings/{meeting.json()['meeting_id']}/resolutions",
-        {"grid": "c01-g01", "category": "0202", "text": REASON},
+        {"grid": "c01-g01", "category": "0202", "lead": "CGJ", "text": REASON, "due_on": str(trail.day(30))},
     )
     assert certified.status_code == 201, certified.text
     case_id = certified.json()["case_id"]

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import Meeting from '../src/desk/conference/Meeting.vue'
 import Minutes from '../src/desk/conference/Minutes.vue'
+import ReferralForm from '../src/desk/tasks/ReferralForm.vue'
 import { within } from './controls'
 import { mount, openAs } from './pages'
 import { AT } from './panes'
@@ -61,4 +62,36 @@ test('the chair reads the replies, and takes those who said yes as attending', a
   await fill('实到人数', '12')
   page.querySelector('form')!.requestSubmit()
   await posts(['/conference/meetings/m/attendance', { members: 15, present: 12, communities: ['c02'] }])
+})
+
+test('a meeting offers no attendance before its day', async () => {
+  const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2099-03-02', items: [] }
+  const { says, page } = openAs('dispatcher', Meeting, { meeting, problems: [] })
+  await says('开会当天才能登记')
+  expect([...page.querySelectorAll('button')].map(each => each.textContent.trim())).toEqual(['不再召开', '更正通知'])
+})
+
+test('a disputed task is sent to an open meeting', async () => {
+  const meetings = [
+    { meeting_id: 'm', title: '四月联席会议', held_on: '2026-04-02' },
+    { meeting_id: 'old', title: '三月联席会议', held_on: '2026-03-02', closed_at: AT },
+  ]
+  const form = openAs('dispatcher', ReferralForm, { task: { task_id: 't' } }, { '/conference/agenda': { meetings } })
+  await form.tick('四月联席会议')
+  expect(form.page.textContent).not.toContain('三月联席会议')
+  await form.press('保存')
+  await form.posts(['/tasks/t/referral', { meeting_id: 'm' }])
+})
+
+test('the chair resolves a dispute, and every resolution shows its owner and date', async () => {
+  const dispute = { at: AT, ground: 'unfunded', reason: '没有经费' }
+  const tasks = [{ task_id: 't', department: 'CGJ', community: 'c02', text: '张贴须知', dispute, assignment: null }]
+  const certified = [{ resolution_id: 'r', grid: 'c02-g01', category: '0101', recorded_at: AT, lead: 'ZJJ', due_on: '2026-04-09' }]
+  const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2026-03-02', quorum: true, items: [], tasks, certified }
+  const { says, press, fill, posts } = openAs('dispatcher', Meeting, { meeting, problems: [] })
+  await says('办理，2026年4月9日前办完')
+  await press('登记对异议的决议')
+  await fill('理由', '不在清单内')
+  await press('保存')
+  await posts(['/tasks/t/resolution', { meeting_id: 'm', ruling: 'withdrawn', corrects: false }])
 })

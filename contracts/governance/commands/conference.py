@@ -5,12 +5,14 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.governance.commands.base import GovernanceCommand
+from contracts.governance.commands.tasks import RuleOnTask
 from contracts.governance.views.conference import (
     AttendanceReceipt,
     CertifiedReceipt,
     MeetingReceipt,
     ResolutionReceipt,
 )
+from contracts.governance.views.tasks import TaskReceipt
 from contracts.limits import Code, limited, words
 
 _Title = Annotated[str, words(2, 200)]
@@ -70,7 +72,7 @@ class CloseMeeting(GovernanceCommand[MeetingReceipt]):
 
 
 class TakeAttendance(GovernanceCommand[AttendanceReceipt]):
-    """登记到会: record who attends, once.
+    """登记到会: record who attends, once, from the meeting's day on.
 
     Nothing can be decided unless more than half of the members are present.
     """
@@ -124,8 +126,8 @@ class DeclineItem(GovernanceCommand[ResolutionReceipt]):
 class CertifyResolution(GovernanceCommand[CertifiedReceipt]):
     """Certify a resolution that a department has to carry out in a grid: it becomes a case.
 
-    The account that records the resolution is responsible for the resolution. The text is published; `due_on`
-    is the date that was agreed.
+    The text is published with the `lead` department and the agreed date. The account that records the
+    resolution is asked about the result.
     """
 
     method: ClassVar[str] = "certify_resolution"
@@ -134,5 +136,25 @@ class CertifyResolution(GovernanceCommand[CertifiedReceipt]):
     meeting_id: UUID
     grid: Code
     category: Code
+    lead: Code
     text: _Text
-    due_on: date | None = None
+    due_on: date
+
+
+class ReferTask(GovernanceCommand[TaskReceipt]):
+    """提交联席会议: put a disputed task on a meeting's agenda, instead of ruling on it.
+
+    The task's committee is invited. If the meeting closes without a resolution, the district has to rule.
+    """
+
+    method: ClassVar[str] = "refer_task"
+    command_id: UUID
+    task_id: UUID
+    meeting_id: UUID
+
+
+class ResolveTask(RuleOnTask):
+    """Record or correct a meeting's resolution on a disputed task, which ends the dispute like a ruling."""
+
+    method: ClassVar[str] = "resolve_task"
+    meeting_id: UUID

@@ -8,6 +8,7 @@ from msgspec import UNSET, UnsetType
 
 from contracts.categories import Meaning
 from contracts.governance.views.assemblies import WorkView
+from contracts.governance.views.tasks import TaskDispute, TaskOutcome
 
 
 class MeetingReceipt(msgspec.Struct, frozen=True, kw_only=True):
@@ -66,7 +67,7 @@ class AgendaItem(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CertifiedView(msgspec.Struct, frozen=True, kw_only=True):
-    """A certified resolution and its case."""
+    """A certified resolution and its case. Only an old one can lack `lead` and `due_on`."""
 
     resolution_id: UUID
     case_id: UUID
@@ -75,6 +76,32 @@ class CertifiedView(msgspec.Struct, frozen=True, kw_only=True):
     text: str
     recorded_at: datetime
     due_on: date | None = None
+    lead: str | None = None
+
+
+class Assignment(msgspec.Struct, frozen=True, kw_only=True):
+    """The department or community that has to carry out a resolution, and its last day."""
+
+    owner: str
+    due_on: date
+
+
+class AgendaTask(msgspec.Struct, frozen=True, kw_only=True):
+    """A disputed task on an agenda. The last ruling of its `dispute` is the meeting's resolution."""
+
+    task_id: UUID
+    department: str
+    community: str
+    text: str
+    dispute: TaskDispute
+    assignment: Assignment | None
+
+
+class TaskResult(Assignment, frozen=True, kw_only=True):
+    """The public resolution on a disputed task, without anybody's reasons."""
+
+    text: str
+    ruling: TaskOutcome
 
 
 class MeetingNote(msgspec.Struct, frozen=True, kw_only=True):
@@ -102,6 +129,7 @@ class MeetingView(msgspec.Struct, frozen=True, kw_only=True):
     title: str
     items: tuple[AgendaItem, ...]
     certified: tuple[CertifiedView, ...] = ()
+    tasks: tuple[AgendaTask, ...] = ()
     members: int | None = None
     present: int | None = None
     quorum: bool | None = None
@@ -115,7 +143,11 @@ class MeetingView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class MeetingResult(msgspec.Struct, frozen=True, kw_only=True):
-    """The public result of a closed meeting. Cases are only counted, to protect their reporters' privacy."""
+    """The public result of a closed meeting.
+
+    To protect the reporters' privacy, an `adopted` case has only its department and date, and the other cases
+    are only counted. `leads` has the departments of the `work`, by case.
+    """
 
     meeting_id: UUID
     held_on: date
@@ -124,10 +156,12 @@ class MeetingResult(msgspec.Struct, frozen=True, kw_only=True):
     present: int | None
     departments: tuple[str, ...]
     communities: tuple[str, ...]
-    adopted: int
+    adopted: tuple[Assignment, ...]
     declined: int
     deferred: int
     work: tuple[WorkView, ...]
+    leads: dict[UUID, str]
+    tasks: tuple[TaskResult, ...]
 
 
 class MeetingResults(msgspec.Struct, frozen=True, kw_only=True):

@@ -64,19 +64,23 @@ class TaskOutcome(StrEnum):
 
 
 class TaskRuling(msgspec.Struct, frozen=True, kw_only=True):
-    """A ruling by the account `by`, and the task's funding after it."""
+    """A ruling by the account `by`, and the task's funding after it.
+
+    `due_on` is the day by which it is to be carried out, if that is on record.
+    """
 
     at: datetime
     by: UUID
     ruling: TaskOutcome
     reason: str
     funding_fen: int
+    due_on: date | None = None
 
 
 class TaskDispute(msgspec.Struct, frozen=True, kw_only=True):
     """A committee's objection to a task, with the task's funding at that time.
 
-    Each of the `rulings` corrects the ruling before it.
+    Each of the `rulings` corrects the ruling before it. With a `meeting_id`, that joint conference decides.
     """
 
     at: datetime
@@ -86,6 +90,7 @@ class TaskDispute(msgspec.Struct, frozen=True, kw_only=True):
     funding_on: date
     rulings: tuple[TaskRuling, ...] = ()
     retracted_at: datetime | None = None
+    meeting_id: UUID | None = None
 
 
 class TaskRelease(msgspec.Struct, frozen=True, kw_only=True):

@@ -144,7 +144,7 @@ routes.command(
     assemblies.SignInAttendee,
     ORGANISERS,
     work_out=_find_adult,
-    problems=(*_STEP, "conflict"),
+    problems=(*_STEP, "conflict", "too_early"),
     example=_PERSON,
 )
 routes.command(
@@ -173,7 +173,7 @@ routes.command(
     f"{_ASSEMBLY}/attendance",
     assemblies.RecordAttendance,
     ORGANISERS,
-    problems=_STEP,
+    problems=(*_STEP, "too_early"),
     example={"present": 187},
 )
 routes.command(

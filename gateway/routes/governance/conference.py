@@ -1,9 +1,9 @@
-"""The joint conference 联席会议, for cases that three visits could not close."""
+"""The joint conference 联席会议, for cases that three visits could not close, and for disputed tasks."""
 
 from contracts.governance.commands import conference as commands
 from contracts.governance.queries import GetAgenda
 from contracts.vocabulary import Role
-from gateway.auth.access import COMMITTEE, DISPATCHER, only
+from gateway.auth.access import CENTRE, COMMITTEE, DISPATCHER, only
 from gateway.routes import lists
 from gateway.routes.common import WORDS
 from gateway.routing.routes import Routes
@@ -12,9 +12,10 @@ routes = Routes("conference", "The joint conference.")
 
 _MEETING = "/conference/meetings/<uuid:meeting_id>"
 _ITEM = f"{_MEETING}/items/<uuid:item_id>"
-_DECISION = (*WORDS, "not_found", "already_resolved", "key_reused", "quorum_missed")
+_DECISION = (*WORDS, "not_found", "already_resolved", "key_reused", "quorum_missed", "too_early")
 
 _CHANGE = (*WORDS, "not_found", "conflict", "key_reused")
+_OF_MEETING = {"meeting_id": "5a0c8f2e-6d0b-4f52-9d35-1c7a9e6b2f10"}
 _READERS = only(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, Role.COMMITTEE)
 
 routes.query("/conference/agenda", GetAgenda, _READERS, finish=lists.enrich_agenda)
@@ -31,7 +32,7 @@ routes.command(
     f"{_MEETING}/attendance",
     commands.TakeAttendance,
     DISPATCHER,
-    problems=("not_found", "conflict", "key_reused", "unknown_department"),
+    problems=("not_found", "conflict", "key_reused", "unknown_department", "too_early"),
     example={"members": 15, "present": 12, "departments": ["CGJ", "ZJJ"]},
 )
 routes.command(
@@ -41,8 +42,35 @@ routes.command(
     makes="resolution",
     status=201,
     location="/cases/{case_id}",
-    problems=(*_CHANGE, "quorum_missed", "unknown_grid", "unknown_category"),
-    example={"grid": "c01-g01", "category": "0204", "text": "在阳光小区南门外增设一处公交候车亭。"},
+    problems=(
+        *_CHANGE,
+        "quorum_missed",
+        "too_early",
+        "unknown_grid",
+        "unknown_category",
+        "unknown_department",
+    ),
+    example={
+        "grid": "c01-g01",
+        "category": "0204",
+        "lead": "CGJ",
+        "text": "在阳光小区南门外增设一处公交候车亭。",
+        "due_on": "2026-04-30",
+    },
+)
+routes.command(
+    "/tasks/<uuid:task_id>/referral",
+    commands.ReferTask,
+    CENTRE,
+    problems=("not_found", "conflict", "key_reused"),
+    example=_OF_MEETING,
+)
+routes.command(
+    "/tasks/<uuid:task_id>/resolution",
+    commands.ResolveTask,
+    DISPATCHER,
+    problems=(*_CHANGE, "quorum_missed", "too_early"),
+    example=_OF_MEETING | {"ruling": "withdrawn", "reason": "不在准入清单内。"},
 )
 routes.command(
     f"{_ITEM}/adopt",

@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 
 import msgspec
 
+from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Conflict, IllegalTransition
 from contracts.governance.views.assemblies import AssemblyState
 from contracts.vocabulary import Role
@@ -54,6 +55,13 @@ def require_timely_notice(facts: GuardInput) -> None:
     assert facts.held_at is not None, "a notice says when"
     if facts.held_at <= facts.now or facts.held_at < facts.now + timedelta(days=facts.notice_days):
         raise NoticeTooShort(at_least=facts.notice_days, field="held_at")
+
+
+def require_day_reached(facts: GuardInput) -> None:
+    """Attendance is not recorded before the day of the assembly. Raises: TooEarly."""
+    day_start = get_day_start(to_local_day(facts.existing.held_at))
+    if facts.now < day_start:
+        raise TooEarly(not_before=day_start.isoformat())
 
 
 def require_start_time_reached(facts: GuardInput) -> None:

@@ -46,9 +46,10 @@ _APPRAISERS = _STAFF | {Role.RESIDENT, Role.DISPATCHER}
 # fmt: off
 TABLE: tuple[Row, ...] = (
     command(None, Step.CONVENE, State.CONVENED, _COMMITTEE, guard=(guards.require_timely_notice,)),
-    command(State.CONVENED, Step.RECORD_ATTENDANCE, State.CONVENED, _STAFF),
+    command(State.CONVENED, Step.RECORD_ATTENDANCE, State.CONVENED, _STAFF,
+            guard=(guards.require_day_reached,)),
     command(State.CONVENED, Step.CORRECT_ENTITLED, State.CONVENED, _COMMITTEE),
-    command(State.CONVENED, Step.SIGN_IN, State.CONVENED, _STAFF),
+    command(State.CONVENED, Step.SIGN_IN, State.CONVENED, _STAFF, guard=(guards.require_day_reached,)),
     # People come late or leave early; if that costs the quorum, the assembly is adjourned after all.
     command(State.OPEN, Step.SIGN_IN, State.OPEN, _STAFF, guard=(guards.require_nothing_counted,)),
     command(State.OPEN, Step.ADJOURN, State.ADJOURNED, _COMMITTEE, guard=(guards.require_nothing_counted,)),

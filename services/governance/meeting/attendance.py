@@ -7,7 +7,7 @@ import msgspec
 
 from contracts.governance.commands.conference import CorrectAttendance, TakeAttendance
 from services.governance.errors import QuorumMissed
-from services.governance.meeting.errors import InvalidAttendance, UnknownMeeting
+from services.governance.meeting.errors import InvalidAttendance
 from services.governance.meeting.meeting import Meeting
 
 MAX_MEMBERS = 1_000
@@ -26,11 +26,9 @@ class Attendance(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def record_attendance(
-    meeting: Meeting | None, command: TakeAttendance | CorrectAttendance, *, by: str, now: datetime
+    meeting: Meeting, command: TakeAttendance | CorrectAttendance, *, by: str, now: datetime
 ) -> Attendance:
-    """登记到会: record a meeting's attendance. Raises: UnknownMeeting, InvalidAttendance."""
-    if meeting is None:
-        raise UnknownMeeting("there is no such meeting")
+    """登记到会: record a meeting's attendance. Raises: InvalidAttendance."""
     if not 1 <= command.members <= MAX_MEMBERS:
         raise InvalidAttendance(f"from 1 to {MAX_MEMBERS} members", field="members")
     if not 0 <= command.present <= command.members:

@@ -9,7 +9,7 @@ import msgspec
 from contracts.governance.commands.conference import CertifyResolution
 from contracts.governance.events import ResolutionCertified
 from services.governance.decided_work.work import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, derive_case_id
-from services.governance.meeting.errors import DueBeforeMeeting, UnknownMeeting
+from services.governance.meeting.errors import DueBeforeMeeting
 from services.governance.meeting.meeting import Meeting
 from services.wording import fit_text
 
@@ -26,6 +26,7 @@ class Certification(msgspec.Struct, frozen=True, kw_only=True):
     recorded_at: datetime
     recorded_by: UUID
     due_on: date | None = None
+    lead: str | None = None
 
 
 class CertificationOutcome(NamedTuple):
@@ -35,16 +36,12 @@ class CertificationOutcome(NamedTuple):
     event: ResolutionCertified
 
 
-def certify(
-    meeting: Meeting | None, command: CertifyResolution, *, by: UUID, now: datetime
-) -> CertificationOutcome:
+def certify(meeting: Meeting, command: CertifyResolution, *, by: UUID, now: datetime) -> CertificationOutcome:
     """决议交办: certify a resolution, so that its action becomes a case.
 
-    Raises: UnknownMeeting, Invalid, TextTooShort, TextTooLong, DueBeforeMeeting.
+    Raises: Invalid, TextTooShort, TextTooLong, DueBeforeMeeting.
     """
-    if meeting is None:
-        raise UnknownMeeting("there is no such meeting")
-    if command.due_on is not None and command.due_on < meeting.held_on:
+    if command.due_on < meeting.held_on:
         raise DueBeforeMeeting("the due date is before the meeting", field="due_on")
     certification = Certification(
         id=command.resolution_id,
@@ -56,6 +53,7 @@ def certify(
         recorded_at=now,
         recorded_by=by,
         due_on=command.due_on,
+        lead=command.lead,
     )
     event = ResolutionCertified(
         resolution_id=certification.id,
@@ -66,5 +64,6 @@ def certify(
         owner_id=by,
         at=now,
         due_on=certification.due_on,
+        lead=command.lead,
     )
     return CertificationOutcome(certification, event)

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
+from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
 from chassis.processing.events import EventRoute, on
 from chassis.refusal import Conflict, Forbidden, Invalid
@@ -18,16 +19,19 @@ from contracts.governance.commands.conference import (
     CorrectAttendance,
     CorrectMeeting,
     DeclineItem,
+    ReferTask,
     ReplyToMeeting,
+    ResolveTask,
     TakeAttendance,
 )
-from contracts.governance.events import MeetingChanged, MeetingNews
+from contracts.governance.events import MeetingChanged, MeetingNews, TaskNews
 from contracts.governance.views.conference import (
     AttendanceReceipt,
     CertifiedReceipt,
     MeetingReceipt,
     ResolutionReceipt,
 )
+from contracts.governance.views.tasks import TaskReceipt
 from contracts.intake.events import CaseEscalated
 from contracts.vocabulary import Role
 from services.governance import metrics
@@ -35,6 +39,7 @@ from services.governance.authority import require_community
 from services.governance.decided_work.handlers import get_meaning, track_case, validate_action
 from services.governance.decided_work.repository import WorkItems
 from services.governance.decided_work.work import Origin, WorkItem
+from services.governance.ledger.repository import Ledger
 from services.governance.live_notices import publish_news
 from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, record_attendance
 from services.governance.meeting.certifying import Certification, certify
@@ -61,7 +66,9 @@ from services.governance.meeting.meeting import (
     invite,
     note_correction,
     put_on_agenda,
+    refuse_if_closed,
     reply,
+    require_day_reached,
     require_on_agenda,
 )
 from services.governance.meeting.repository import (
@@ -75,6 +82,9 @@ from services.governance.meeting.repository import (
 )
 from services.governance.reference.reorganisations import is_active
 from services.governance.reference.repository import Categories, Departments, Grids
+from services.governance.task import disputes
+from services.governance.task import handlers as tasks
+from services.governance.task.repository import Tasks
 from services.refusals import UnknownDepartment
 
 
@@ -119,6 +129,8 @@ def correct_meeting(message: CorrectMeeting, uow: UnitOfWork) -> MeetingReceipt:
     """
     _authorize_chair(Step.CONVENE, uow)
     meeting = correct(_load_meeting(message.meeting_id, uow), message, now=uow.now)
+    if meeting.held_on > to_local_day(uow.now) and _was_held(meeting, uow):
+        raise Invalid("this meeting was held already; choose today or an earlier day", field="held_on")
     _check_communities(message.communities, uow)
     _save_meeting(meeting, MeetingNews.CORRECTED, uow)
     return _build_receipt(meeting, uow)
@@ -138,7 +150,7 @@ def reply_to_meeting(message: ReplyToMeeting, uow: UnitOfWork) -> MeetingReceipt
 
 
 def close_meeting(message: CloseMeeting, uow: UnitOfWork) -> MeetingReceipt:
-    """闭会: close a meeting. Its undecided items wait for the next one.
+    """闭会: close a meeting. Its undecided cases wait for the next one, and its disputes for a ruling.
 
     Raises: Forbidden, UnknownMeeting, Conflict.
     """
@@ -151,20 +163,24 @@ def close_meeting(message: CloseMeeting, uow: UnitOfWork) -> MeetingReceipt:
     for item in deferred:
         items.put(item.id, item)
         _log_step(item, uow, kind=Trigger.COMMAND, step=Step.CLOSE, by=by.account)
-    was_held = uow.store(Attendances).get(meeting.id) is not None or _has_decided(meeting, uow)
-    _save_meeting(meeting, MeetingNews.CLOSED if was_held else MeetingNews.CALLED_OFF, uow)
+    uow.store(Ledger).lock()
+    for task in uow.store(Tasks).list_for_meeting(meeting.id):
+        if not all(each.rulings for each in disputes.list_referred(task, meeting.id)):
+            uow.store(Tasks).put(task.id, disputes.refer(tasks.load(task.id, uow), None))
+    _save_meeting(meeting, MeetingNews.CLOSED if _was_held(meeting, uow) else MeetingNews.CALLED_OFF, uow)
     return _build_receipt(meeting, uow)
 
 
 def take_attendance(message: TakeAttendance, uow: UnitOfWork) -> AttendanceReceipt:
     """登记到会: record a meeting's attendance.
 
-    Raises: Forbidden, UnknownMeeting, AttendanceTaken, InvalidAttendance, UnknownDepartment.
+    Raises: Forbidden, UnknownMeeting, TooEarly, AttendanceTaken, InvalidAttendance, UnknownDepartment.
     """
     by = _authorize_chair(Step.CONVENE, uow)
     if uow.store(Attendances).get(message.meeting_id) is not None:
         raise AttendanceTaken
-    meeting = uow.store(Meetings).get(message.meeting_id)
+    meeting = _load_meeting(message.meeting_id, uow)
+    require_day_reached(meeting, uow.now)
     return _save_attendance(record_attendance(meeting, message, by=by.account, now=uow.now), uow)
 
 
@@ -202,8 +218,7 @@ def adopt_resolution(message: AdoptResolution, uow: UnitOfWork) -> ResolutionRec
     """
     by = _authorize_chair(Step.ADOPT, uow)
     item, meeting = _load_agenda_item(message, uow)
-    if (lead := uow.store(Departments).get(message.lead)) is None or lead.removed:
-        raise UnknownDepartment(lead=message.lead)
+    _check_lead(message.lead, uow)
     return _save_resolution(adopt(item, meeting, message, by=by, now=uow.now), uow, step=Step.ADOPT)
 
 
@@ -220,19 +235,20 @@ def decline_item(message: DeclineItem, uow: UnitOfWork) -> ResolutionReceipt:
 def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> CertifiedReceipt:
     """决议交办: certify a resolution, so that its action becomes a case.
 
-    Raises: Forbidden, UnknownMeeting, ResolutionExists, UnknownGrid, UnknownCategory, TextTooShort,
-    TextTooLong.
+    Raises: Forbidden, UnknownMeeting, ResolutionExists, UnknownGrid, UnknownCategory, UnknownDepartment,
+    TooEarly, TextTooShort, TextTooLong.
     """
     by = _get_responsible_account(_authorize_chair(Step.CONVENE, uow).account)
     certifications = uow.store(Certifications)
     if any(store.get(message.resolution_id) for store in (certifications, uow.store(Resolutions))):
         raise ResolutionExists
-    meeting = uow.store(Meetings).get(message.meeting_id)
-    check_quorum(uow.store(Attendances).get(message.meeting_id))
+    meeting = _load_meeting(message.meeting_id, uow)
+    _check_can_decide(meeting, uow)
     certification, event = certify(meeting, message, by=by, now=uow.now)
     grid = validate_action(message, uow)
+    _check_lead(message.lead, uow)
     certifications.put(certification.id, certification)
-    _invite_community(_load_meeting(message.meeting_id, uow), grid.community, uow)
+    _invite_community(meeting, grid.community, uow)
     meaning = get_meaning(certification.category, uow)
     _add_work_item(certification, grid.community or "", meaning, uow)
     if meaning != 1:
@@ -242,6 +258,38 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
     )
     uow.after_commit(metrics.CERTIFIED.inc)
     return CertifiedReceipt(resolution_id=certification.id, case_id=certification.case_id)
+
+
+def refer_task(message: ReferTask, uow: UnitOfWork) -> TaskReceipt:
+    """提交联席会议: put a disputed task on a meeting's agenda. Raises: Forbidden, NotFound, Conflict."""
+    meeting, task = _load_meeting(message.meeting_id, uow), tasks.load_for_ruling(message.task_id, uow)
+    refuse_if_closed(meeting)
+    referred = disputes.refer(task, meeting.id)
+    _invite_community(meeting, task.community, uow)
+    return tasks.save(referred, TaskNews.REFERRED, uow, step="refer")
+
+
+def resolve_task(message: ResolveTask, uow: UnitOfWork) -> TaskReceipt:
+    """作出决议: end the dispute about a task.
+
+    Raises: Forbidden, NotFound, TooEarly, QuorumMissed, Conflict, Invalid, TextTooShort, TextTooLong.
+    """
+    _authorize_chair(Step.ADOPT, uow)
+    meeting = _load_meeting(message.meeting_id, uow)
+    _check_can_decide(meeting, uow)
+    # The chair may record a resolution on the centre's own task, so the meeting must be on record.
+    _require_attendance(meeting, uow)
+    return tasks.record_ruling(tasks.load(message.task_id, uow), message, uow, meeting_id=meeting.id)
+
+
+def _check_can_decide(meeting: Meeting, uow: UnitOfWork) -> None:
+    require_day_reached(meeting, uow.now)
+    check_quorum(uow.store(Attendances).get(meeting.id))
+
+
+def _check_lead(code: str, uow: UnitOfWork) -> None:
+    if (lead := uow.store(Departments).get(code)) is None or lead.removed:
+        raise UnknownDepartment(lead=code)
 
 
 def _invite_community(meeting: Meeting, community: str | None, uow: UnitOfWork) -> None:
@@ -270,8 +318,15 @@ def _require_attendance(meeting: Meeting, uow: UnitOfWork) -> Attendance:
     return attendance
 
 
+def _was_held(meeting: Meeting, uow: UnitOfWork) -> bool:
+    return uow.store(Attendances).get(meeting.id) is not None or _has_decided(meeting, uow)
+
+
 def _has_decided(meeting: Meeting, uow: UnitOfWork) -> bool:
-    """Return whether a meeting has resolved an item or assigned work."""
+    """Return whether a meeting has resolved an item or a dispute, or assigned work."""
+    referred = uow.store(Tasks).list_for_meeting(meeting.id)
+    if any(each.rulings for task in referred for each in disputes.list_referred(task, meeting.id)):
+        return True
     decided = any(each.resolution_id for each in uow.store(Items).lock_for_meeting(meeting.id))
     return decided or bool(uow.store(WorkItems).list_for_decisions([meeting.id]))
 
@@ -333,14 +388,14 @@ def _authorize_chair(step: Step, uow: UnitOfWork) -> Chair:
 
 
 def _load_agenda_item(message: AdoptResolution | DeclineItem, uow: UnitOfWork) -> tuple[Item, Meeting]:
-    check_quorum(uow.store(Attendances).get(message.meeting_id))
-    found = require_on_agenda(
+    item, meeting = require_on_agenda(
         uow.store(Items).get(message.item_id), uow.store(Meetings).get(message.meeting_id)
     )
+    _check_can_decide(meeting, uow)
     existing = uow.store(Resolutions).get(message.resolution_id)
     if existing is not None and existing.item_id != message.item_id:
         raise ResolutionExists
-    return found
+    return item, meeting
 
 
 def _save_resolution(recorded: ResolutionOutcome, uow: UnitOfWork, *, step: Step) -> ResolutionReceipt:
@@ -384,6 +439,8 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(CorrectMeeting, correct_meeting, loads=((Meetings, lambda c: c.meeting_id),)),
     command(ReplyToMeeting, reply_to_meeting, loads=((Meetings, lambda c: c.meeting_id),)),
     command(CloseMeeting, close_meeting, loads=((Meetings, lambda c: c.meeting_id),)),
+    command(ReferTask, refer_task, loads=((Meetings, lambda c: c.meeting_id),)),
+    command(ResolveTask, resolve_task, loads=((Meetings, lambda c: c.meeting_id),)),
     command(CorrectAttendance, correct_attendance, loads=((Meetings, lambda c: c.meeting_id),)),
     command(
         TakeAttendance,
@@ -419,6 +476,7 @@ COMMANDS: tuple[CommandRoute, ...] = (
             (Attendances, lambda c: c.meeting_id),
             (Resolutions, lambda c: c.resolution_id),
             (Certifications, lambda c: c.resolution_id),
+            (Departments, lambda c: c.lead),
             (Grids, lambda c: c.grid),
             (Categories, lambda c: c.category),
         ),

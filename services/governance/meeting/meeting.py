@@ -8,6 +8,7 @@ from uuid import UUID, uuid5
 import msgspec
 
 from chassis.lifecycle import Trigger
+from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Conflict, Forbidden
 from contracts.governance.commands.conference import (
     AdoptResolution,
@@ -20,7 +21,7 @@ from contracts.governance.events import ResolutionAdopted, ResolutionDeclined
 from contracts.governance.views.conference import MeetingNote
 from contracts.intake.events import CaseEscalated
 from services.governance.decided_work.work import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH
-from services.governance.errors import AlreadyResolved
+from services.governance.errors import AlreadyResolved, TooEarly
 from services.governance.meeting.errors import UnknownItem
 from services.governance.meeting.lifecycle import RESOLVED, By, GuardInput, State, Step, transition
 from services.wording import fit_text
@@ -140,7 +141,7 @@ def invite(meeting: Meeting, communities: Iterable[str]) -> Meeting:
 
 def correct(meeting: Meeting, command: CorrectMeeting, *, now: datetime) -> Meeting:
     """更正通知: correct the notice. Raises: Conflict, TextTooShort, TextTooLong."""
-    _refuse_if_closed(meeting)
+    refuse_if_closed(meeting)
     earlier = f"{meeting.title} {meeting.held_on} {meeting.venue}".strip()
     return msgspec.structs.replace(
         invite(note_correction(meeting, command.reason, earlier, now=now), command.communities),
@@ -167,7 +168,7 @@ def reply(meeting: Meeting, command: ReplyToMeeting, *, of: tuple[str, ...], now
     """
     if set(of).isdisjoint(meeting.communities):
         raise Forbidden("your community is not invited; ask the district centre to invite it")
-    _refuse_if_closed(meeting)
+    refuse_if_closed(meeting)
     text = fit_text(command.text, "text", 0, MAX_TEXT_LENGTH)
     note = MeetingNote(at=now, text=text, community=of[0], attends=command.attends)
     return msgspec.structs.replace(meeting, notes=(*meeting.notes, note))
@@ -175,7 +176,7 @@ def reply(meeting: Meeting, command: ReplyToMeeting, *, of: tuple[str, ...], now
 
 def close(meeting: Meeting, *, deferred: int, now: datetime) -> Meeting:
     """闭会: close a meeting. Raises: Conflict."""
-    _refuse_if_closed(meeting)
+    refuse_if_closed(meeting)
     return msgspec.structs.replace(meeting, closed_at=now, deferred=deferred)
 
 
@@ -249,6 +250,15 @@ def decline(
     return ResolutionOutcome(_apply_resolution(item, resolution), resolution, event)
 
 
+def require_day_reached(meeting: Meeting, now: datetime) -> None:
+    """Refuse to record what happened at a meeting before its day. Raises: TooEarly."""
+    if to_local_day(now) < meeting.held_on:
+        raise TooEarly(
+            "the meeting's day has not come; if it was held earlier, correct the notice first",
+            not_before=get_day_start(meeting.held_on).isoformat(),
+        )
+
+
 def require_on_agenda(item: Item | None, meeting: Meeting | None) -> tuple[Item, Meeting]:
     """Return the item and meeting if the item is on that meeting's agenda. Raises: UnknownItem."""
     if item is None or meeting is None or item.meeting_id != meeting.id:
@@ -256,7 +266,8 @@ def require_on_agenda(item: Item | None, meeting: Meeting | None) -> tuple[Item,
     return item, meeting
 
 
-def _refuse_if_closed(meeting: Meeting) -> None:
+def refuse_if_closed(meeting: Meeting) -> None:
+    """Refuse a meeting that is closed. Raises: Conflict."""
     if meeting.closed_at is not None:
         raise Conflict("this meeting is closed; bring the matter to the next one")
 

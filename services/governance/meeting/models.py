@@ -85,6 +85,7 @@ certification = sa.Table(
     sa.Column("recorded_at", _TIME, nullable=False),
     sa.Column("recorded_by", UUID, nullable=False),
     sa.Column("due_on", sa.Date),
+    sa.Column("lead", sa.Text),
     sa.Index("certification_of_meeting", "meeting_id", "recorded_at"),
 )
 

@@ -10,20 +10,29 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
+from chassis.data.clock import cell_now
 from chassis.data.sql import equals_any, fetch_values, inline
+from chassis.local_time import to_local_day
 from contracts.governance.views.conference import (
     Agenda,
     AgendaItem,
+    AgendaTask,
+    Assignment,
     CertifiedView,
     MeetingResult,
     MeetingView,
+    TaskResult,
 )
+from contracts.governance.views.tasks import TaskDispute, TaskOutcome
 from services.governance.decided_work import reads as work_reads
 from services.governance.meeting.attendance import Attendance, has_quorum
 from services.governance.meeting.lifecycle import State
 from services.governance.meeting.meeting import Meeting
 from services.governance.meeting.models import agenda_item, meeting, resolution
 from services.governance.meeting.repository import Attendances, Meetings
+from services.governance.task.disputes import list_referred
+from services.governance.task.repository import list_for_meetings
+from services.governance.task.task import Task
 
 _ITEMS = (
     sa.select(
@@ -41,7 +50,7 @@ _ITEMS_OF_MEETINGS = _ITEMS.where(equals_any(agenda_item.c.meeting_id, "meetings
 _MEETINGS = Meetings.select().order_by(meeting.c.held_on.desc(), meeting.c.convened_at.desc())
 _TEXTS = sa.text("SELECT id, text FROM resolution WHERE id = ANY(:ids)")
 _CERTIFIED = sa.text(
-    "SELECT meeting_id, id AS resolution_id, case_id, grid, category, text, recorded_at, due_on "
+    "SELECT meeting_id, id AS resolution_id, case_id, grid, category, text, recorded_at, due_on, lead "
     "FROM certification WHERE meeting_id = ANY(:meetings) ORDER BY recorded_at, id"
 )
 _OPEN = sa.text(
@@ -72,6 +81,7 @@ def read_agenda_for_communities(
             replace(
                 view,
                 items=tuple(each for each in view.items if each.community in communities),
+                tasks=tuple(each for each in view.tasks if each.community in communities),
                 notes=tuple(each for each in view.notes if each.community in (None, *communities)),
             )
             for view in _build_views(connection, found)
@@ -81,13 +91,30 @@ def read_agenda_for_communities(
 
 def list_results(connection: Connection, *, meetings: int) -> tuple[MeetingResult, ...]:
     """Return the public results of the latest meetings that were held and closed."""
-    closed = _MEETINGS.where(meeting.c.closed_at.is_not(None)).limit(meetings)
+    # A stored meeting may have been closed before its day.
+    is_past = meeting.c.held_on <= to_local_day(cell_now(connection))
+    closed = _MEETINGS.where(meeting.c.closed_at.is_not(None), is_past).limit(meetings)
     views = _build_views(connection, Meetings.fetch(connection, closed))
     work = work_reads.list_for_decisions(connection, [each.meeting_id for each in views])
     alike = ("meeting_id", "held_on", "title", "members", "present", "departments", "communities", "deferred")
     return tuple(
         MeetingResult(
-            adopted=sum(item.outcome == State.ADOPTED for item in view.items),
+            adopted=tuple(
+                Assignment(owner=item.lead, due_on=item.due_on)
+                for item in view.items
+                if item.lead and item.due_on
+            ),
+            leads={each.case_id: each.lead for each in view.certified if each.lead},
+            tasks=tuple(
+                TaskResult(
+                    owner=each.assignment.owner,
+                    due_on=each.assignment.due_on,
+                    text=each.text,
+                    ruling=each.dispute.rulings[-1].ruling,
+                )
+                for each in view.tasks
+                if each.assignment
+            ),
             declined=sum(item.outcome == State.DECLINED for item in view.items),
             work=tuple(each for each in work if each.origin_id == view.meeting_id),
             **{name: getattr(view, name) for name in alike},
@@ -101,7 +128,7 @@ def _build_views(connection: Connection, found: Sequence[Meeting]) -> tuple[Meet
     ids = [row.id for row in found]
     by_meeting = _read_views_by_meeting(connection, _ITEMS_OF_MEETINGS, AgendaItem, ids)
     certified = _read_views_by_meeting(connection, _CERTIFIED, CertifiedView, ids)
-    attended = Attendances.find(connection, ids)
+    attended, tasks = Attendances.find(connection, ids), list_for_meetings(connection, ids)
     return tuple(
         MeetingView(
             meeting_id=row.id,
@@ -109,6 +136,9 @@ def _build_views(connection: Connection, found: Sequence[Meeting]) -> tuple[Meet
             title=row.title,
             items=tuple(by_meeting[row.id]),
             certified=tuple(certified[row.id]),
+            tasks=tuple(
+                _build_task_view(task, each) for task in tasks for each in list_referred(task, row.id)
+            ),
             invited=row.communities,
             venue=row.venue,
             notes=row.notes,
@@ -117,6 +147,22 @@ def _build_views(connection: Connection, found: Sequence[Meeting]) -> tuple[Meet
             **_get_attendance_fields(attended.get(row.id)),
         )
         for row in found
+    )
+
+
+def _build_task_view(task: Task, dispute: TaskDispute) -> AgendaTask:
+    """Return a task on an agenda. Its community does a confirmed task; its department withdraws or pays."""
+    assignment = None
+    if dispute.rulings and (resolved := dispute.rulings[-1]).due_on:
+        owner = task.community if resolved.ruling is TaskOutcome.CONFIRMED else task.department
+        assignment = Assignment(owner=owner, due_on=resolved.due_on)
+    return AgendaTask(
+        task_id=task.id,
+        department=task.department,
+        community=task.community,
+        text=task.text,
+        dispute=dispute,
+        assignment=assignment,
     )
 
 

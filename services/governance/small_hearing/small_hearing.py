@@ -58,6 +58,8 @@ def announce(command: AnnounceSmallHearing, *, community: str, now: datetime) ->
 def correct(hearing: SmallHearing, command: CorrectSmallHearing, *, now: datetime) -> SmallHearing:
     """更正通知: correct the notice. Raises: Conflict, Invalid, TextTooShort, TextTooLong."""
     _refuse_if_cancelled(hearing)
+    if hearing.state is State.RECORDED and to_local_day(command.held_at) > to_local_day(now):
+        raise Invalid("this meeting was held already; choose today or an earlier day", field="held_at")
     places, earlier = hearing.places, [hearing.title, hearing.text, hearing.venue]
     if command.places is not None:
         places = resolve_places(command.places, command.found_places, hearing.community)

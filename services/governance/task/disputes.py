@@ -20,6 +20,8 @@ from services.governance.task.task import (
 )
 from services.wording import fit_text
 
+_CHANGED = "this dispute has changed; reload the page to see how it stands"
+
 
 def dispute(task: Task, command: DisputeTask, *, now: datetime) -> Task:
     """提出异议: dispute a task, which suspends its deadline. Raises: Conflict, TextTooShort, TextTooLong."""
@@ -47,20 +49,53 @@ def retract(task: Task, *, now: datetime) -> Task:
     return _end_dispute(task, index, replace(task.disputes[index], retracted_at=now))
 
 
-def rule_on_dispute(task: Task, command: RuleOnTask, *, arrived_fen: int, by: UUID, now: datetime) -> Task:
-    """裁定: rule on a dispute, or correct the last ruling. Raises: Conflict, Invalid, a text's length."""
+def refer(task: Task, meeting_id: UUID | None) -> Task:
+    """提交联席会议: leave the open dispute to a meeting, or again to the district. Raises: Conflict."""
+    index = _find_dispute(task, ruled=False)
+    referred = replace(task.disputes[index], meeting_id=meeting_id)
+    return replace(task, disputes=(*task.disputes[:index], referred, *task.disputes[index + 1 :]))
+
+
+def list_referred(task: Task, meeting_id: UUID) -> list[TaskDispute]:
+    """Return the disputes of a task that are on a meeting's agenda."""
+    return [each for each in task.disputes if each.meeting_id == meeting_id and not each.retracted_at]
+
+
+def rule_on_dispute(
+    task: Task,
+    command: RuleOnTask,
+    *,
+    arrived_fen: int,
+    by: UUID,
+    now: datetime,
+    meeting_id: UUID | None = None,
+) -> Task:
+    """裁定: rule on a dispute, or correct the last ruling; `meeting_id` is the conference that does so.
+
+    Raises: Conflict, Invalid, a text's length.
+    """
     index, today = _find_dispute(task, ruled=command.corrects), to_local_day(now)
     disputed, withdraws = task.disputes[index], command.ruling is TaskOutcome.WITHDRAWN
+    if disputed.meeting_id != meeting_id:
+        raise Conflict(
+            _CHANGED
+            if meeting_id
+            else "a joint conference decides this dispute; record it on that meeting's page"
+        )
     if withdraws and task.done_at:
         raise Conflict("this task is reported as done; reopen it if that is wrong")
     funding_fen, funding_on = _decide_funding(disputed, command, today)
     funding_fen = max(funding_fen, arrived_fen)
     reason = fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
-    ruling = TaskRuling(at=now, by=by, ruling=command.ruling, reason=reason, funding_fen=funding_fen)
-    stopped_at = task.disputed_at or task.withdrawn_at
+    due_on = task.due_on + (today - to_local_day(task.disputed_at or task.withdrawn_at or now))
+    # A withdrawal takes effect at once, more money has a date of its own, and the rest is the task itself.
+    done_by = {TaskOutcome.WITHDRAWN: today, TaskOutcome.FUNDED: funding_on}.get(command.ruling, due_on)
+    ruling = TaskRuling(
+        at=now, by=by, ruling=command.ruling, reason=reason, funding_fen=funding_fen, due_on=done_by
+    )
     task = replace(
         _end_dispute(task, index, replace(disputed, rulings=(*disputed.rulings, ruling))),
-        due_on=task.due_on + (today - to_local_day(stopped_at or now)),
+        due_on=due_on,
         withdrawn_at=now if withdraws else None,
         funding_fen=funding_fen,
         funding_on=funding_on,
@@ -82,7 +117,7 @@ def _find_dispute(task: Task, *, ruled: bool) -> int:
     """Return the index of the last dispute that was not retracted. Raises: Conflict."""
     standing = [index for index, each in enumerate(task.disputes) if not each.retracted_at]
     if not standing or bool(task.disputes[standing[-1]].rulings) != ruled:
-        raise Conflict("this dispute has changed; reload the page to see how it stands")
+        raise Conflict(_CHANGED)
     return standing[-1]
 
 

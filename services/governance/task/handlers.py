@@ -57,57 +57,70 @@ def propose_task(message: ProposeTask, uow: UnitOfWork) -> TaskReceipt:
     uow.store(Ledger).lock()
     if not is_active(uow.connection, task.community):
         raise UnknownCommunity(community=task.community)
-    return _save(task, TaskNews.GIVEN, uow, step="propose")
+    return save(task, TaskNews.GIVEN, uow, step="propose")
 
 
 def report_task_done(message: ReportTaskDone, uow: UnitOfWork) -> TaskReceipt:
     """办结: report a task as done. Raises: NotFound, Forbidden, Conflict, TextTooLong."""
-    task = _load(message.task_id, uow)
+    task = load(message.task_id, uow)
     role = authorize(uow.principal, task.community, Role.CLERK, Role.COMMITTEE)
     task = report_done(task, message, role=role, by=require_account(uow.principal), now=uow.now)
-    return _save(task, TaskNews.DONE, uow, step="report_done")
+    return save(task, TaskNews.DONE, uow, step="report_done")
 
 
 def reopen_task(message: ReopenTask, uow: UnitOfWork) -> TaskReceipt:
     """重新办理: reopen a task. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
-    task, caller = _load(message.task_id, uow), uow.principal
+    task, caller = load(message.task_id, uow), uow.principal
     is_giver = caller.has(Role.DEPARTMENT) and caller.scope.get("department") == task.department
     by = Role.DEPARTMENT if is_giver else authorize(caller, task.community, Role.CLERK, Role.COMMITTEE)
-    return _save(reopen(task, message.reason, by=by, now=uow.now), TaskNews.REOPENED, uow, step="reopen")
+    return save(reopen(task, message.reason, by=by, now=uow.now), TaskNews.REOPENED, uow, step="reopen")
 
 
 def dispute_task(message: DisputeTask, uow: UnitOfWork) -> TaskReceipt:
     """提出异议: dispute a task. Raises: NotFound, Forbidden, Conflict, a text's length."""
     task = disputes.dispute(_load_as(Role.COMMITTEE, message.task_id, uow), message, now=uow.now)
-    return _save(task, TaskNews.DISPUTED, uow, step="dispute")
+    return save(task, TaskNews.DISPUTED, uow, step="dispute")
 
 
 def retract_dispute(message: RetractTaskDispute, uow: UnitOfWork) -> TaskReceipt:
     """撤回异议: retract a dispute. Raises: NotFound, Forbidden, Conflict."""
     task = disputes.retract(_load_as(Role.COMMITTEE, message.task_id, uow), now=uow.now)
-    return _save(task, TaskNews.RETRACTED, uow, step="retract_dispute")
+    return save(task, TaskNews.RETRACTED, uow, step="retract_dispute")
 
 
 def rule_on_task(message: RuleOnTask, uow: UnitOfWork) -> TaskReceipt:
     """裁定: rule on a disputed task. Raises: NotFound, Forbidden, Conflict, Invalid, a text's length."""
+    return record_ruling(load_for_ruling(message.task_id, uow), message, uow)
+
+
+def load_for_ruling(task_id: UUID, uow: UnitOfWork) -> Task:
+    """Load a task, and check that the caller may rule on it. Raises: NotFound, Forbidden."""
     if not uow.principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
-    task, by = _load(message.task_id, uow), require_account(uow.principal)
-    if by == task.proposed_by or (
+    task = load(task_id, uow)
+    if require_account(uow.principal) == task.proposed_by or (
         task.department == GUIDANCE_CENTRE and not uow.principal.has(Role.INSPECTOR)
     ):
         raise Forbidden("you or your office gave this task; leave the ruling to an inspector")
+    return task
+
+
+def record_ruling(
+    task: Task, message: RuleOnTask, uow: UnitOfWork, *, meeting_id: UUID | None = None
+) -> TaskReceipt:
+    """Save the caller's ruling, or a meeting's resolution. Raises: Conflict, Invalid, a text's length."""
+    arrived_fen, by = uow.store(Ledger).sum_arrived_fen(task.id), require_account(uow.principal)
     task = disputes.rule_on_dispute(
-        task, message, arrived_fen=uow.store(Ledger).sum_arrived_fen(task.id), by=by, now=uow.now
+        task, message, arrived_fen=arrived_fen, by=by, now=uow.now, meeting_id=meeting_id
     )
-    return _save(task, TaskNews.RULED, uow, step="rule")
+    return save(task, TaskNews.RULED, uow, step="rule")
 
 
 def link_canvass(message: LinkTaskCanvass, uow: UnitOfWork) -> TaskReceipt:
     """Link a task to the canvass that collects its answers. Raises: NotFound, Forbidden, Conflict."""
     task = _load_as(Role.CLERK, message.task_id, uow)
     require_open(task)
-    return _save(replace(task, canvass_id=message.canvass_id), None, uow, step="link_canvass")
+    return save(replace(task, canvass_id=message.canvass_id), None, uow, step="link_canvass")
 
 
 def release_task_names(message: ReleaseTaskNames, uow: UnitOfWork) -> TaskReceipt:
@@ -117,23 +130,24 @@ def release_task_names(message: ReleaseTaskNames, uow: UnitOfWork) -> TaskReceip
     """
     task = _load_as(Role.CLERK, message.task_id, uow)
     task = release_names(task, message, by=require_account(uow.principal), now=uow.now)
-    return _save(task, TaskNews.RELEASED, uow, step="release_names")
+    return save(task, TaskNews.RELEASED, uow, step="release_names")
 
 
 def revoke_task_names(message: RevokeTaskNames, uow: UnitOfWork) -> TaskReceipt:
     """收回名单: revoke the department's access to a list of names. Raises: NotFound, Forbidden."""
     task = revoke_names(_load_as(Role.CLERK, message.task_id, uow), now=uow.now)
-    return _save(task, None, uow, step="revoke_names")
+    return save(task, None, uow, step="revoke_names")
 
 
 def _load_as(role: Role, task_id: UUID, uow: UnitOfWork) -> Task:
     """Load a task, and check that the caller has this role in its community."""
-    task = _load(task_id, uow)
+    task = load(task_id, uow)
     authorize(uow.principal, task.community, role)
     return task
 
 
-def _load(task_id: UUID, uow: UnitOfWork) -> Task:
+def load(task_id: UUID, uow: UnitOfWork) -> Task:
+    """Lock and return a task. Raises: NotFound."""
     uow.store(Ledger).lock()
     task = uow.store(Tasks).get(task_id)
     if task is None:
@@ -141,7 +155,8 @@ def _load(task_id: UUID, uow: UnitOfWork) -> Task:
     return task
 
 
-def _save(task: Task, news: TaskNews | None, uow: UnitOfWork, *, step: str) -> TaskReceipt:
+def save(task: Task, news: TaskNews | None, uow: UnitOfWork, *, step: str) -> TaskReceipt:
+    """Save a task, and publish the news if there is any."""
     uow.store(Tasks).put(task.id, task)
     if news is not None:
         _publish(task, news, uow)

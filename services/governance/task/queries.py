@@ -9,7 +9,7 @@ from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import fetch_values, json_at, text_at
+from chassis.data.sql import fetch_values, inline, json_at, text_at
 from chassis.principal import Principal, require_account_id
 from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden, NotFound
@@ -42,7 +42,8 @@ from services.governance.task.task import ENTRY_LIST, release_names
 
 # The same period as for released names, because a file can contain names too.
 _FILES_OPEN_FOR = timedelta(days=30)
-_RULING_DAYS = 7
+# A meeting has to be convened first.
+_RULING_DAYS, _CONFERENCE_DAYS = 7, 30
 _MAX_LISTED = 500
 _task = committee_task.c
 _PUBLIC = sa.select(
@@ -51,7 +52,8 @@ _PUBLIC = sa.select(
     *_task["proposed_at", "paused", "done_at", "disputed_at", "withdrawn_at"],
 )
 _DISPUTED_ON = sa.cast(sa.func.timezone("Asia/Shanghai", _task.disputed_at), sa.Date)
-RULE_BY = _DISPUTED_ON + _RULING_DAYS
+_IS_REFERRED = text_at(json_at(_task.disputes, -1), "meeting_id").is_not(None)
+RULE_BY = _DISPUTED_ON + sa.case((_IS_REFERRED, inline(_CONFERENCE_DAYS)), else_=inline(_RULING_DAYS))
 _DETAILED = _PUBLIC.add_columns(
     *_task["request", "canvass_id", "disputes", "releases"], RULE_BY.label("rule_by")
 ).limit(_MAX_LISTED)

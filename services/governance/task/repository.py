@@ -1,5 +1,6 @@
 """Tasks in PostgreSQL: the only SQL that changes them."""
 
+from collections.abc import Collection
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -35,6 +36,24 @@ committee_task = sa.Table(
     sa.Index("committee_task_newest", sa.text("proposed_at DESC"), sa.text("id DESC")),
 )
 
+_REFERRED = """
+WHERE disputes <> '[]' AND EXISTS (
+    SELECT FROM jsonb_to_recordset(disputes) AS dispute (meeting_id uuid)
+    WHERE meeting_id = ANY(%(ids)s::uuid[]))
+ORDER BY proposed_at, id
+"""
+
 
 class Tasks(TableStore[UUID, Task], table=committee_task):
     """The tasks, protected by the lock on the ledger."""
+
+    def list_for_meeting(self, meeting_id: UUID) -> list[Task]:
+        """Return the tasks that were referred to a meeting, with this unit of work's changes."""
+        found = {each.id: each for each in list_for_meetings(self.connection, [meeting_id])}
+        tasks = (found | self._kept | self._staged).values()
+        return [task for task in tasks if any(each.meeting_id == meeting_id for each in task.disputes)]
+
+
+def list_for_meetings(connection: sa.Connection, meeting_ids: Collection[UUID]) -> list[Task]:
+    """Return the tasks that were referred to any of these meetings, oldest first."""
+    return Tasks.read(connection, _REFERRED, {"ids": list(meeting_ids)})

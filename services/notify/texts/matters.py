@@ -59,6 +59,7 @@ class MatterTemplate(StrEnum):
     TASK_REOPENED = "task.reopened"
     TASK_DISPUTED = "task.disputed"
     TASK_RETRACTED = "task.retracted"
+    TASK_REFERRED = "task.referred"
     TASK_RULED = "task.ruled"
     TASK_RELEASED = "task.released"
     COMMITTEE_ELECTED = "committee.elected"
@@ -296,6 +297,10 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     ),
     MatterTemplate.TASK_RETRACTED: Text(
         "The committee has taken back its dispute. The task goes on.", "居委会已撤回异议，委托事项继续办理。"
+    ),
+    MatterTemplate.TASK_REFERRED: Text(
+        "A disputed task is on the agenda of a joint conference, which will decide it.",
+        "有异议的委托事项已列入联席会议议程，由会议决议。",
     ),
     MatterTemplate.TASK_RULED: Text(
         "The district has ruled on a disputed task. See the ruling.",

@@ -36,7 +36,13 @@ WAITING = CaseSummary(
     due_at=THEN,
     attempts=2,
 )
-CERTIFIED = {"grid": "c01-g01", "category": "0204", "text": "在南门外增设一处公交候车亭。"}
+CERTIFIED = {
+    "grid": "c01-g01",
+    "category": "0204",
+    "lead": "CGJ",
+    "text": "在南门外增设一处公交候车亭。",
+    "due_on": "2026-04-30",
+}
 
 
 def test_a_grid_worker_sees_the_checks_that_wait_oldest_first(cell: Cell) -> None:

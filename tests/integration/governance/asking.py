@@ -6,7 +6,7 @@ from typing import Any
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts.intake.events import CaseEvent
-from contracts.registry.events import CategoryDefined, PlaceDefined, Tier
+from contracts.registry.events import CategoryDefined, DepartmentDefined, PlaceDefined, Tier
 from contracts.vocabulary import Kind, Urgency
 from services.governance.service import COMMANDS, EVENTS
 from tests.support.messages import a_command, an_event, answer_of
@@ -25,7 +25,7 @@ def tell(database: Database, event: CaseEvent, *, sequence: int) -> None:
 
 
 def know_places(database: Database) -> None:
-    """A district of two communities with a grid each, and two categories."""
+    """A district of two communities with a grid each, two categories and a department."""
     given: dict[str, Any] = {"name_zh": "", "name_en": "", "fictional": True, "valid_from": date(2012, 1, 1)}
     communities = [
         PlaceDefined(code=each, tier=Tier.COMMUNITY, parent="140303", **given) for each in ("c01", "c02")
@@ -53,6 +53,11 @@ def know_places(database: Database) -> None:
     ]
     told = [
         an_event(event, subject=f"{type(event).__name__}:{event.code}", sequence=1, source="registry")
-        for event in (*communities, *grids, *categories)
+        for event in (
+            *communities,
+            *grids,
+            *categories,
+            DepartmentDefined(code="CGJ", name_zh="城市管理局", name_en="Urban management"),
+        )
     ]
     EVENTS.process(database, told)

@@ -23,11 +23,34 @@ def test_an_invited_committee_hears_of_a_conference_whose_result_is_published(de
     meeting = f"/conference/meetings/{desk.post(DISPATCHER, '/conference/meetings', notice)['meeting_id']}"
     assert "春季联席会议" in read_messages(desk, COMMITTEE)
     desk.post(DISPATCHER, f"{meeting}/attendance", {"members": 15, "present": 12, "communities": [SETTLED]})
-    work = {"grid": HOME_GRID, "category": "0306", "text": "修好楼前的路。"}
-    desk.post(DISPATCHER, f"{meeting}/resolutions", work)
+    work = {
+        "grid": HOME_GRID,
+        "category": "0306",
+        "lead": "CGJ",
+        "text": "修好楼前的路。",
+        "due_on": "2099-05-01",
+    }
+    case_id = desk.post(DISPATCHER, f"{meeting}/resolutions", work)["case_id"]
+    assert desk.get(DISPATCHER, f"/cases/{case_id}")["lead"] == "CGJ"
+    task, _ = propose_task(desk, {"kind": "list", "people": {"min_age": 80}})
+    desk.post(COMMITTEE, f"{task}/dispute", {"ground": "unfunded", "reason": "没有经费"})
+    at_meeting = {"meeting_id": meeting.rpartition("/")[2]}
+    desk.post(DISPATCHER, f"{task}/referral", at_meeting)
+    desk.post(DISPATCHER, f"{task}/resolution", at_meeting | {"ruling": "confirmed", "reason": "经费已列支"})
+    assert "task.referred" in read_messages(desk, COMMITTEE)
     desk.post(DISPATCHER, f"{meeting}/closing", {})
     page = desk._client._browser.get("/public/conferences").text
-    assert [each for each in ("应到15人，实到12人", "段南沟", work["text"]) if each not in page] == []
+    assert [
+        each
+        for each in (
+            "应到15人，实到12人",
+            "段南沟",
+            work["text"],
+            "维持委托事项",
+            "局负责，2099年5月1日前完成",
+        )
+        if each not in page
+    ] == []
 
 
 def test_a_department_gets_the_names_that_were_counted_until_they_are_revoked(desk):

@@ -117,7 +117,9 @@ def certifying(**changes: Any) -> CertifyResolution:
         "meeting_id": an_id("meeting"),
         "grid": "c01-g01",
         "category": "0202",
+        "lead": "CGJ",
         "text": ACTION,
+        "due_on": DUE_ON,
     }
     return CertifyResolution(**{**given, **changes})
 

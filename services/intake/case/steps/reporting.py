@@ -232,7 +232,10 @@ def create_from_resolution(fact: ResolutionCertified, context: ReportContext, *,
     if context.category is None:
         return outcome
     return chain_step(
-        outcome, lambda reported: classify_by_rule(reported, context.category, now=now, due_on=fact.due_on)
+        outcome,
+        lambda reported: classify_by_rule(
+            reported, context.category, now=now, lead=fact.lead or None, due_on=fact.due_on
+        ),
     )
 
 

@@ -109,6 +109,7 @@ def test_a_typed_number_of_representatives_stands_where_they_have_no_register(ro
     register(room, PEOPLE[0], seat=Seat.COMMITTEE)
     assert room.convene(rule="CN-2026.assembly", counts=Counts(m=50, reps=45), roster=ROSTER)["version"] == 1
     assert seen(room).entitled == Entitled(electorate=Electorate.REPRESENTATIVES)
+    room.later(days=11)
     assert sign_in(room, PEOPLE[0]) == ["conflict"]
 
 
@@ -144,6 +145,10 @@ def test_members_sign_in_once_and_open_with_a_quorum(room: Room) -> None:
 
 def test_a_household_counts_once_even_if_two_sign_in_at_the_same_moment(room: Room) -> None:
     room.convene(counts=Counts(n=3_000), roster=ROSTER)
+    assert [*sign_in(room, PEOPLE[0]), room.ask(asks.RecordAttendance, present=9).get("code")] == [
+        "too_early"
+    ] * 2
+    room.later(days=11)
     both = [
         a_command(asks.SignInAttendee(command_id=uuid4(), assembly_id=ASSEMBLY, **adult(each, "h101")), CLERK)
         for each in PEOPLE[:2]

@@ -62,6 +62,9 @@ def a_category(code: str = "0202", **fields: Any) -> CategoryDefined:
     return CategoryDefined(code=code, **(given | fields))
 
 
+CGJ = DepartmentDefined(code="CGJ", name_zh="城市管理局", name_en="Urban management")
+
+
 def hear(database: Database, *events: Any) -> None:
     told = [
         an_event(event, subject=f"{type(event).__name__}:{event.code}", sequence=1, source="registry")
@@ -81,7 +84,7 @@ def ask(
 
 def prepare(database: Database) -> None:
     """A meeting was called in a district of one grid and one category."""
-    hear(database, a_place("c01-g01", Tier.GRID), a_place("c01", Tier.COMMUNITY), a_category())
+    hear(database, a_place("c01-g01", Tier.GRID), a_place("c01", Tier.COMMUNITY), a_category(), CGJ)
     ask(database, convening())
 
 
@@ -113,6 +116,7 @@ def test_a_certified_resolution_is_told_once_and_its_text_shown_with_its_meeting
         ({"grid": "\0"}, "unknown_grid"),
         ({"category": "9999"}, "unknown_category"),
         ({"category": "\0"}, "unknown_category"),
+        ({"lead": "XYZ"}, "unknown_department"),
         ({"text": ""}, "text_too_short"),
     ],
 )
@@ -142,7 +146,7 @@ def test_a_grid_and_a_category_are_known_from_their_first_day(database: Database
 
 
 def test_everybody_follows_what_a_conference_has_certified(database: Database) -> None:
-    hear(database, a_place("c01-g01", Tier.GRID, parent="c01"), a_category())
+    hear(database, a_place("c01-g01", Tier.GRID, parent="c01"), a_category(), CGJ)
     ask(database, convening(), certifying(due_on=date(2026, 4, 1)))
     (work,) = works.list_decided_work(database, ListDecidedWork(community="c01")).items
     assert (work.case_id, work.origin, work.text) == (CASE, "conference", ACTION)
@@ -150,7 +154,7 @@ def test_everybody_follows_what_a_conference_has_certified(database: Database) -
 
 
 def test_decided_work_is_found_by_all_words_of_a_search(database: Database) -> None:
-    hear(database, a_place("c01-g01", Tier.GRID, parent="c01"), a_category())
+    hear(database, a_place("c01-g01", Tier.GRID, parent="c01"), a_category(), CGJ)
     ask(database, convening(), certifying())
 
     def found(q: str, community: str | None = None) -> list[UUID]:
@@ -164,8 +168,6 @@ def test_decided_work_is_found_by_all_words_of_a_search(database: Database) -> N
 
 def test_where_too_few_were_there_a_conference_decides_nothing(database: Database) -> None:
     prepare(database)
-    department = DepartmentDefined(code="CGJ", name_zh="城市管理局", name_en="Urban management")
-    hear(database, department)
     event = escalated()
     EVENTS.process(database, [an_event(event, subject=str(event.case_id), sequence=1)])
     second = convening(meeting_id=an_id("second"), command_id=an_id("second"))

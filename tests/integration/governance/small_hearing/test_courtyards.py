@@ -133,6 +133,10 @@ def test_a_small_hearing_leads_to_work_and_is_not_the_hearing_of_its_topic(datab
     assert send(database, asks.RecordSmallHearing, COMMITTEE, **said) == "text_too_short"
     assert send(database, asks.RecordSmallHearing, COMMITTEE, **said, reason="漏了一项") == "ok"
     assert send(database, asks.CancelSmallHearing, COMMITTEE, reason="不开了") == "conflict"
+    assert (
+        send(database, asks.CorrectSmallHearing, COMMITTEE, **moved | {"held_at": today + 2 * DAY})
+        == "invalid"
+    )
     found = get_small_hearing(database, reads.GetSmallHearing(small_hearing_id=IT))
     assert (found.state, len(found.work), len(found.amendments)) == ("recorded", 2, 2)
     assert reported_decisions(database) == {"hearings": 1, "work_decided": 2}

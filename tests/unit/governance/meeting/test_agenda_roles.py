@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from contracts.governance.commands.conference import CloseMeeting
 from services.governance.meeting.handlers import queue_escalated_case
@@ -13,6 +14,7 @@ from services.governance.reference.repository import Department, Departments
 from tests.support.roles import check_roles_count
 from tests.unit.governance.builders import (
     DISPATCHER,
+    HELD_ON,
     NOW,
     a_meeting,
     adopting,
@@ -42,6 +44,6 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
             with service.writing(now=NOW, principal=principal) as uow:
                 queue_escalated_case(escalated(), uow)
         else:
-            service.carry_out(commands[row.step], principal, now=NOW)
+            service.carry_out(commands[row.step], principal, now=get_day_start(HELD_ON))
 
     check_roles_count(monkeypatch, AGENDA, row, attempt, DISPATCHER)

@@ -4,7 +4,7 @@ import pytest
 
 from services.governance.errors import QuorumMissed
 from services.governance.meeting.attendance import Attendance, check_quorum, has_quorum, record_attendance
-from services.governance.meeting.errors import InvalidAttendance, UnknownMeeting
+from services.governance.meeting.errors import InvalidAttendance
 from tests.unit.governance.builders import NOW, a_meeting, taking_attendance
 
 
@@ -43,8 +43,3 @@ def test_a_meeting_whose_attendance_nobody_recorded_decides_as_it_did() -> None:
 def test_an_attendance_that_cannot_be_is_not_taken(change: dict[str, Any]) -> None:
     with pytest.raises(InvalidAttendance):
         taken(**change)
-
-
-def test_only_a_meeting_that_was_called_has_an_attendance() -> None:
-    with pytest.raises(UnknownMeeting):
-        record_attendance(None, taking_attendance(), by="dispatcher", now=NOW)

@@ -7,7 +7,7 @@ import pytest
 from chassis.refusal import Invalid
 from services.governance.decided_work.work import derive_case_id
 from services.governance.meeting.certifying import certify
-from services.governance.meeting.errors import DueBeforeMeeting, UnknownMeeting
+from services.governance.meeting.errors import DueBeforeMeeting
 from services.governance.reference.repository import Category, Grid
 from services.refusals import TextTooLong, TextTooShort
 from tests.unit.governance.builders import ACTION, DISPATCHER, HELD_ON, NOW, a_meeting, an_id, certifying
@@ -25,7 +25,8 @@ def test_a_certified_resolution_tells_where_and_what_and_no_word_of_its_text() -
         "category": "0202",
         "owner_id": DISPATCHER.subject,
         "at": "2026-03-02T01:30:00Z",
-        "due_on": None,
+        "due_on": "2026-03-20",
+        "lead": "CGJ",
     }
     assert certified.certification.text == ACTION
     assert certified.certification.recorded_by == BY
@@ -41,12 +42,6 @@ def test_an_agreed_date_is_no_earlier_than_the_meeting() -> None:
     assert kept.due_on == HELD_ON
     with pytest.raises(DueBeforeMeeting):
         certify(a_meeting(), certifying(due_on=date(2026, 3, 5)), by=BY, now=NOW)
-
-
-def test_only_a_meeting_that_was_called_certifies() -> None:
-    with pytest.raises(UnknownMeeting) as refused:
-        certify(None, certifying(), by=BY, now=NOW)
-    assert refused.value.code == "not_found"
 
 
 @pytest.mark.parametrize(

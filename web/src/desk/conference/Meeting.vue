@@ -9,10 +9,11 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import { Referred } from '../cockpit/recurring/lazyReferred'
 import Agenda from './Agenda.vue'
-import { hasReplied, meetingStatus, wasHeld } from './state'
+import { describeOwner, hasReplied, isAhead, meetingStatus, wasHeld } from './state'
 import { t } from './words'
 
 const ActionForm = defineAsyncComponent(() => import('../../steps/ActionForm.vue'))
+const DisputedTasks = defineAsyncComponent(() => import('./DisputedTasks.vue'))
 const Minutes = defineAsyncComponent(() => import('./Minutes.vue'))
 
 /** A meeting: its attendance, the decision on each agenda item, and other resolutions. */
@@ -29,7 +30,10 @@ const attendanceSummary = computed(() => {
   return [t.present(presentCount!, members!), names].filter(Boolean).join(' · ')
 })
 const isChair = hasRole('dispatcher')
-const isAllDecided = computed(() => !props.problems.length && props.meeting.items.every(({ outcome }) => outcome))
+const isAllDecided = computed(() => {
+  const { items, tasks = [] } = props.meeting
+  return !props.problems.length && items.every(({ outcome }) => outcome) && tasks.every(({ assignment }) => assignment)
+})
 
 /** Corrections start from the recorded values. Attendance starts with the committees that accepted the invitation. */
 const formDefaults = computed(() => {
@@ -92,6 +96,12 @@ function onDone() {
         </div>
       </template>
     </Agenda>
+    <DisputedTasks
+      v-if="meeting.tasks?.length"
+      :tasks="meeting.tasks"
+      :meeting-id="isChair && meeting.quorum ? meeting.meeting_id : ''"
+      @changed="onDone"
+    />
     <Referred
       v-if="problems.length && !meeting.closed_at"
       :problems="problems"
@@ -105,7 +115,7 @@ function onDone() {
           <span v-else>{{ each.text }}</span>
           <span class="soft">
             {{
-              [nameOfCode(each.grid), categoryLabel(each, each.recorded_at), each.due_on && formatFullDate(each.due_on)]
+              [nameOfCode(each.grid), categoryLabel(each, each.recorded_at), describeOwner(each)]
                 .filter(Boolean)
                 .join(' · ')
             }}
@@ -144,7 +154,8 @@ function onDone() {
           </button>
         </template>
         <template v-else-if="isChair">
-          <button v-if="!hasAttendance" type="button" class="button main" @click="openMeetingForm('take_attendance')">
+          <p v-if="isAhead(meeting)" class="soft">{{ t.ahead }}</p>
+          <button v-else-if="!hasAttendance" type="button" class="button main" @click="openMeetingForm('take_attendance')">
             {{ t.attendance }}
           </button>
           <button

@@ -4,6 +4,7 @@ import { categoryLabel, nameOfCode } from '../../district/names'
 import PrintOut from '../../print/PrintOut.vue'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
+import { describeOwner, describeResolution } from './state'
 import { t } from './words'
 
 /** 会议纪要. Paper is passed around, so it has no reporter's words, and of a private case only the number. */
@@ -37,7 +38,7 @@ function decisionOn({ outcome, lead, due_on, text, is_private }: AgendaItem): st
         </p>
         <p v-if="!meeting.quorum">{{ t.noQuorum }}</p>
       </template>
-      <table v-if="meeting.items.length || meeting.certified?.length">
+      <table v-if="meeting.items.length || meeting.certified?.length || meeting.tasks?.length">
         <thead>
           <tr>
             <th>{{ t.minutes.matter }}</th>
@@ -58,8 +59,12 @@ function decisionOn({ outcome, lead, due_on, text, is_private }: AgendaItem): st
             <td>{{ nameOfCode(each.grid) }} · {{ categoryLabel(each, each.recorded_at) }}</td>
             <td>
               <p>{{ each.text }}</p>
-              <p v-if="each.due_on">{{ t.minutes.due(formatFullDate(each.due_on)) }}</p>
+              <p>{{ describeOwner(each) }}</p>
             </td>
+          </tr>
+          <tr v-for="(task, index) in meeting.tasks" :key="index">
+            <td>{{ nameOfCode(task.department) }} → {{ nameOfCode(task.community) }} · {{ task.text }}</td>
+            <td>{{ describeResolution(task) }}</td>
           </tr>
         </tbody>
       </table>

@@ -1,5 +1,9 @@
-import type { MeetingView } from '../../api/types'
+import type { AgendaTask, CertifiedView, MeetingView } from '../../api/types'
+import { nameOfCode } from '../../district/names'
 import { hasRole } from '../../session/session'
+import { localDay } from '../../time/calendar'
+import { formatFullDate } from '../../time/format'
+import { t as taskWords } from '../tasks/words'
 import { t } from './words'
 
 /** Return whether the meeting's notes include a committee's reply to the invitation. */
@@ -9,11 +13,28 @@ export const hasReplied = ({ notes = [] }: MeetingView): boolean => notes.some((
 export const wasHeld = ({ members, items, certified = [] }: MeetingView): boolean =>
   members != null || items.some(({ outcome }) => outcome) || certified.length > 0
 
+/** Return whether the meeting's day has yet to come, so that nothing can be recorded. */
+export const isAhead = ({ held_on }: MeetingView): boolean => held_on > localDay()
+
+/** Return who carries out a certified resolution and by when, as far as it names them. */
+export function describeOwner({ lead, due_on }: CertifiedView): string {
+  if (!due_on) return ''
+  return lead ? t.adopted(nameOfCode(lead), formatFullDate(due_on)) : t.minutes.due(formatFullDate(due_on))
+}
+
+/** Return the resolution on a disputed task, with its owner and date. */
+export function describeResolution({ dispute, assignment }: AgendaTask): string {
+  const resolved = dispute.rulings?.slice(-1)[0]
+  if (!resolved || !assignment) return t.minutes.undecided
+  const owner = t.adopted(nameOfCode(assignment.owner), formatFullDate(assignment.due_on))
+  return `${taskWords.outcomes[resolved.ruling]} · ${owner}\n${resolved.reason}`
+}
+
 /** Return a meeting's status label: how it ended, or what the user still has to do. */
 export function meetingStatus(meeting: MeetingView): string {
   if (meeting.closed_at) return wasHeld(meeting) ? t.closed : t.calledOff
   if (hasRole('committee')) return hasReplied(meeting) ? '' : t.toReply
-  if (meeting.members == null) return t.attendance
+  if (meeting.members == null) return isAhead(meeting) ? '' : t.attendance
   return meeting.quorum ? '' : t.noQuorum
 }
 

@@ -8,8 +8,8 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { t } from './words'
 
-/** The district rules on a dispute, or corrects its ruling. */
-const props = defineProps<{ task: OwnTask }>()
+/** The district rules on a dispute, or corrects its ruling. With a `meetingId`, the chair records a resolution. */
+const props = defineProps<{ task: Pick<OwnTask, 'task_id' | 'disputed_at'>; meetingId?: string }>()
 const emit = defineEmits<{ done: [] }>()
 
 const form = useForm({
@@ -20,18 +20,17 @@ const { values } = form
 
 async function send() {
   const { yuan, ...ruling } = values
-  await form.post(url('/tasks/{task_id}/ruling', props.task), {
-    ...ruling,
-    funding_fen: Math.round(100 * Number(yuan)),
-    corrects: !props.task.disputed_at,
-  })
+  const body = { ...ruling, funding_fen: Math.round(100 * Number(yuan)), corrects: !props.task.disputed_at }
+  const meeting_id = props.meetingId
+  if (meeting_id) await form.post(url('/tasks/{task_id}/resolution', props.task), { ...body, meeting_id })
+  else await form.post(url('/tasks/{task_id}/ruling', props.task), body)
   emit('done')
 }
 </script>
 
 <template>
   <AppForm :form="form" :action="send" :submit-label="t.save">
-    <ChoiceField v-model="values.ruling" name="ruling" :label="t.ruling" :hint="t.rulingHow" :options="t.outcomes" />
+    <ChoiceField v-model="values.ruling" name="ruling" :label="meetingId ? t.resolution : t.ruling" :hint="t.rulingHow" :options="t.outcomes" />
     <TextField
       v-if="values.ruling === 'funded'"
       v-model="values.yuan"

@@ -6,13 +6,14 @@ import { url } from '../../api/routes'
 import type { EntryView, OwnTask, TaskCounts } from '../../api/types'
 import DistrictPhones from '../../district/DistrictPhones.vue'
 import { nameOfCode } from '../../district/names'
+import { hasRole } from '../../session/session'
 import { formatDateTime, formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { nameOf } from '../../words/words'
 import { exportTable } from '../lists/exporting'
 import { formatYuan } from '../money'
 import CountList from './CountList.vue'
-import { countsOf, describeRequest, historyOf } from './task'
+import { countsOf, describeRequest, historyOf, meetingOf } from './task'
 import { t } from './words'
 
 /** A task's terms and history, with the counts and files that were handed in. */
@@ -45,6 +46,10 @@ const catalogue = props.task.request?.people?.service ? useQuery(() => '/catalog
   <p v-if="task.disputed_at && !forDistrict">
     {{ t.meanwhile }}
     <DistrictPhones />
+  </p>
+  <p v-if="meetingOf(task)">
+    <a v-if="forDistrict || hasRole('committee')" :href="`/desk/conference#${meetingOf(task)}`">{{ t.referred }}</a>
+    <template v-else>{{ t.referred }}</template>
   </p>
   <p v-if="task.request">{{ describeRequest(task.request, catalogue?.items) }}</p>
   <div v-for="({ at, labels, text, report }, index) in historyOf(task)" :key="index" class="line">

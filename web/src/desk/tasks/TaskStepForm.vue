@@ -4,6 +4,7 @@ import { nameOf } from '../../words/words'
 import CheckForm from './CheckForm.vue'
 import ConfirmForm from './ConfirmForm.vue'
 import DisputeForm from './DisputeForm.vue'
+import ReferralForm from './ReferralForm.vue'
 import ReleaseForm from './ReleaseForm.vue'
 import ReopenForm from './ReopenForm.vue'
 import ReportForm from './ReportForm.vue'
@@ -18,6 +19,7 @@ const emit = defineEmits<{ done: [] }>()
 const FORMS = {
   dispute: DisputeForm,
   rule: RulingForm,
+  refer: ReferralForm,
   correct: RulingForm,
   start: CheckForm,
   restart: CheckForm,

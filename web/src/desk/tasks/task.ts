@@ -13,7 +13,7 @@ import { formatYuan } from '../money'
 import { t } from './words'
 
 export type TaskStep =
-  'dispute' | 'retract' | 'rule' | 'correct' | 'start' | 'restart' | 'release' | 'revoke' | 'reportDone' | 'notDone'
+  'dispute' | 'retract' | 'rule' | 'refer' | 'correct' | 'start' | 'restart' | 'release' | 'revoke' | 'reportDone' | 'notDone'
 
 interface HistoryLine {
   at: string
@@ -33,10 +33,15 @@ export const openGrounds = ({ disputes = [] }: OwnTask): TaskDispute['ground'][]
     ground => !disputes.some(each => each.ground === ground && each.rulings?.length),
   )
 
+/** Return the joint conference that decides, or has decided, the last dispute that stands. */
+export const meetingOf = ({ disputes = [] }: OwnTask): string | null | undefined =>
+  disputes.filter(each => !each.retracted_at).pop()?.meeting_id
+
 /** Return the steps that the user can take, for the district or for one of the task's two sides. */
 export function stepsOf(task: OwnTask, forDistrict: boolean): TaskStep[] {
   if (forDistrict) {
-    if (task.disputed_at) return ['rule']
+    if (meetingOf(task)) return []
+    if (task.disputed_at) return ['rule', 'refer']
     return task.disputes?.some(each => each.rulings?.length) ? ['correct'] : []
   }
   const [isClerk, isCommittee] = [hasRole('clerk'), hasRole('committee')]
@@ -117,14 +122,14 @@ export function historyOf(task: OwnTask): HistoryLine[] {
     text: report.text,
     report,
   }))
-  for (const { at, ground, reason, rulings = [], retracted_at } of task.disputes ?? []) {
+  for (const { at, ground, reason, rulings = [], retracted_at, meeting_id } of task.disputes ?? []) {
     lines.push({ at, labels: [community, t.dispute, t.grounds[ground]], text: reason })
     if (retracted_at) lines.push({ at: retracted_at, labels: [community, t.retract] })
     for (const [index, each] of rulings.entries()) {
       const amount = each.ruling === 'funded' ? [`${t.amount} ${formatYuan(each.funding_fen)}`] : []
       lines.push({
         at: each.at,
-        labels: [index ? t.correct : t.ruling, t.outcomes[each.ruling], ...amount],
+        labels: [index ? t.correct : meeting_id ? t.resolution : t.ruling, t.outcomes[each.ruling], ...amount],
         text: each.reason,
       })
     }
