@@ -86,8 +86,18 @@ test('a disputed task is sent to an open meeting', async () => {
 test('the chair resolves a dispute, and every resolution shows its owner and date', async () => {
   const dispute = { at: AT, ground: 'unfunded', reason: '没有经费' }
   const tasks = [{ task_id: 't', department: 'CGJ', community: 'c02', text: '张贴须知', dispute, assignment: null }]
-  const certified = [{ resolution_id: 'r', grid: 'c02-g01', category: '0101', recorded_at: AT, lead: 'ZJJ', due_on: '2026-04-09' }]
-  const meeting = { meeting_id: 'm', title: '联席会议', held_on: '2026-03-02', quorum: true, items: [], tasks, certified }
+  const certified = [
+    { resolution_id: 'r', grid: 'c02-g01', category: '0101', recorded_at: AT, lead: 'ZJJ', due_on: '2026-04-09' },
+  ]
+  const meeting = {
+    meeting_id: 'm',
+    title: '联席会议',
+    held_on: '2026-03-02',
+    quorum: true,
+    items: [],
+    tasks,
+    certified,
+  }
   const { says, press, fill, posts } = openAs('dispatcher', Meeting, { meeting, problems: [] })
   await says('办理，2026年4月9日前办完')
   await press('登记对异议的决议')

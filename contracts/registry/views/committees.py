@@ -56,7 +56,7 @@ class InvitationRecord(msgspec.Struct, frozen=True, kw_only=True):
     by: str
 
 
-class EndingView(msgspec.Struct, frozen=True, kw_only=True):
+class PostEndingView(msgspec.Struct, frozen=True, kw_only=True):
     """The recorded end of a post, which waits for a second person, and what the caller may do about it."""
 
     reason: str
@@ -84,7 +84,7 @@ class PostView(msgspec.Struct, frozen=True, kw_only=True):
     invitations: tuple[InvitationRecord, ...]
     invite_by: InvitationWay | None
     departure: Departure | msgspec.UnsetType = msgspec.UNSET
-    ending: EndingView | msgspec.UnsetType = msgspec.UNSET
+    ending: PostEndingView | msgspec.UnsetType = msgspec.UNSET
 
 
 class HandoverNote(msgspec.Struct, frozen=True, kw_only=True):

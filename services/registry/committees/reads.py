@@ -155,7 +155,7 @@ class Incumbents:
             departure=(self.find_departure(committee, holder.person_id) if is_serving else None) or UNSET,
             ending=UNSET
             if holder.ending is None
-            else views.EndingView(
+            else views.PostEndingView(
                 reason=holder.ending.reason,
                 due_on=holder.ending.due_on,
                 may_confirm=may_confirm_ending(principal, committee, holder),

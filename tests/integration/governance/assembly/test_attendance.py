@@ -164,6 +164,7 @@ def test_a_household_counts_once_even_if_two_sign_in_at_the_same_moment(room: Ro
 def test_a_changed_register_counts_after_a_correction_and_a_new_sitting_begins_empty(room: Room) -> None:
     register(room, *PEOPLE[:3])
     room.convene(**OF_REPRESENTATIVES)
+    room.later(days=11)
     sign_in(room, *PEOPLE[:2])
     register(room, *PEOPLE[3:5])
     former = keep(room.database, keeps.RemoveRepresentative, person_id=PEOPLE[0])["former"]

@@ -167,7 +167,7 @@ def test_a_committee_neither_calls_off_nor_postpones_its_recall(database):
     assert electing.lead(database, votes.VoidVote, reason="不办了")["code"] == "forbidden"
     late = {"opens_at": now(database) + DAY, "closes_at": now(database) + 61 * DAY}
     assert electing.lead(database, votes.GiveNotice, **late)["fields"] == {"field": "closes_at"}
-    pass_time(database, 20 * DAY)
+    pass_time(database, electing.seen(database).drafted_at + 20 * DAY - now(database))
     assert [electing.lead(database, votes.TakeBack)["state"] for _ in range(3)][-1] == "draft"
     other = {
         name: getattr(drafting(**NAMED), name) for name in ("place", "roll_kind", "mode", "title", "text")

@@ -44,8 +44,10 @@ const selectedMeeting = computed(() => findMeeting(agenda.value?.meetings ?? [],
 const highlightedKey = computed(() => selectedMeeting.value?.meeting_id ?? WAITING_KEY)
 
 /** Count a meeting's agenda items. Until it closes, the referred problems count too. */
-const countItems = ({ items, tasks = [], closed_at }: MeetingView): number => items.length + tasks.length + (closed_at ? 0 : problems.value.length)
-const countDecided = ({ items, tasks = [] }: MeetingView): number => items.filter(({ outcome }) => outcome).length + tasks.filter(({ assignment }) => assignment).length
+const countItems = ({ items, tasks = [], closed_at }: MeetingView): number =>
+  items.length + tasks.length + (closed_at ? 0 : problems.value.length)
+const countDecided = ({ items, tasks = [] }: MeetingView): number =>
+  items.filter(({ outcome }) => outcome).length + tasks.filter(({ assignment }) => assignment).length
 </script>
 
 <template>

@@ -26,10 +26,13 @@ function onDone() {
       <li v-for="task in tasks" :key="keyOf(task)">
         <p class="user-text">{{ task.text }}</p>
         <p class="soft">
-          {{ nameOfCode(task.department) }} → {{ nameOfCode(task.community) }} · {{ taskWords.grounds[task.dispute.ground] }}
+          {{ nameOfCode(task.department) }} → {{ nameOfCode(task.community) }} ·
+          {{ taskWords.grounds[task.dispute.ground] }}
         </p>
         <p class="user-text">{{ task.dispute.reason }}</p>
-        <p v-if="task.assignment" class="user-text"><strong>{{ describeResolution(task) }}</strong></p>
+        <p v-if="task.assignment" class="user-text">
+          <strong>{{ describeResolution(task) }}</strong>
+        </p>
         <RulingForm
           v-if="opened === keyOf(task)"
           :task="{ task_id: task.task_id, disputed_at: task.assignment ? null : task.dispute.at }"

@@ -155,7 +155,12 @@ function onDone() {
         </template>
         <template v-else-if="isChair">
           <p v-if="isAhead(meeting)" class="soft">{{ t.ahead }}</p>
-          <button v-else-if="!hasAttendance" type="button" class="button main" @click="openMeetingForm('take_attendance')">
+          <button
+            v-else-if="!hasAttendance"
+            type="button"
+            class="button main"
+            @click="openMeetingForm('take_attendance')"
+          >
             {{ t.attendance }}
           </button>
           <button

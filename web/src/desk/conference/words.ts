@@ -72,7 +72,8 @@ const en: typeof zh = {
   decline: 'End it',
   adopted: (who, day) => `${who}, by ${day}`,
   declined: 'Nothing more is done',
-  ahead: 'Attendance and resolutions are recorded from the meeting’s day on. If it meets earlier, correct the notice first.',
+  ahead:
+    'Attendance and resolutions are recorded from the meeting’s day on. If it meets earlier, correct the notice first.',
   tasks: 'Disputed tasks',
   resolve: 'Resolve the dispute',
   correctResolution: 'Correct the resolution',

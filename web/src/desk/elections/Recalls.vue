@@ -19,7 +19,12 @@ const recalls = computed(() => votes.value?.items.filter(({ subject }) => subjec
 <template>
   <ul v-if="recalls.length" class="item-rows">
     <li v-for="each in recalls" :key="each.vote_id">
-      <ItemRow :icon="Vote" :to="`/desk/elections#${each.vote_id}`" :title="each.title" :facts="[voteStateLabel(each)]" />
+      <ItemRow
+        :icon="Vote"
+        :to="`/desk/elections#${each.vote_id}`"
+        :title="each.title"
+        :facts="[voteStateLabel(each)]"
+      />
     </li>
   </ul>
   <RecallForm :matter="{ title: community, text: '' }" :community="community" @done="emit('open', $event)" />

@@ -28,7 +28,8 @@ const en: typeof zh = {
   record: 'Record a community’s election committee',
   recordHow: 'The residents’ committee usually does this. Do it here if it will not or cannot.',
   recalls: 'Recalls',
-  recallsHow: 'The committee usually starts a recall. If it ignores a signed demand, start it here, and lead it to its end.',
+  recallsHow:
+    'The committee usually starts a recall. If it ignores a signed demand, start it here, and lead it to its end.',
   recallCommunity: 'The member’s community',
   community: 'Community',
   choose: 'Choose',

@@ -146,7 +146,11 @@ export const KINDS: Record<TodoKind, Kind> = {
   topic: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#topic-') },
   hearing: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#hearing-') },
   small_hearing: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#small-') },
-  vote: { icon: Vote, chip: 'decisions', page: id => `/desk/${hasRole('committee') ? 'decisions' : 'elections'}#${id}` },
+  vote: {
+    icon: Vote,
+    chip: 'decisions',
+    page: id => `/desk/${hasRole('committee') ? 'decisions' : 'elections'}#${id}`,
+  },
   assembly: { icon: Users, chip: 'decisions', page: within('/desk/decisions#assembly-') },
   election: {
     icon: Vote,

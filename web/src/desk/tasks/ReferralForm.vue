@@ -31,7 +31,14 @@ async function send() {
 <template>
   <Listing :query="agendaQuery" :empty="!options.length" :empty-text="t.noMeeting">
     <AppForm :form="form" :action="send" :submit-label="t.save" :disabled="!form.values.meeting_id">
-      <ChoiceField v-model="form.values.meeting_id" name="meeting_id" :label="t.meeting" :hint="t.referHow" :options="options" list />
+      <ChoiceField
+        v-model="form.values.meeting_id"
+        name="meeting_id"
+        :label="t.meeting"
+        :hint="t.referHow"
+        :options="options"
+        list
+      />
     </AppForm>
   </Listing>
 </template>

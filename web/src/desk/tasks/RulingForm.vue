@@ -30,7 +30,13 @@ async function send() {
 
 <template>
   <AppForm :form="form" :action="send" :submit-label="t.save">
-    <ChoiceField v-model="values.ruling" name="ruling" :label="meetingId ? t.resolution : t.ruling" :hint="t.rulingHow" :options="t.outcomes" />
+    <ChoiceField
+      v-model="values.ruling"
+      name="ruling"
+      :label="meetingId ? t.resolution : t.ruling"
+      :hint="t.rulingHow"
+      :options="t.outcomes"
+    />
     <TextField
       v-if="values.ruling === 'funded'"
       v-model="values.yuan"

@@ -13,7 +13,17 @@ import { formatYuan } from '../money'
 import { t } from './words'
 
 export type TaskStep =
-  'dispute' | 'retract' | 'rule' | 'refer' | 'correct' | 'start' | 'restart' | 'release' | 'revoke' | 'reportDone' | 'notDone'
+  | 'dispute'
+  | 'retract'
+  | 'rule'
+  | 'refer'
+  | 'correct'
+  | 'start'
+  | 'restart'
+  | 'release'
+  | 'revoke'
+  | 'reportDone'
+  | 'notDone'
 
 interface HistoryLine {
   at: string

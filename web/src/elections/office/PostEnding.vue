@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { url } from '../../api/routes'
-import type { EndingView } from '../../api/types'
+import type { PostEndingView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
@@ -8,7 +8,7 @@ import { formatFullDate } from '../../time/format'
 import { t } from './words'
 
 /** The recorded end of a post, which a second person confirms or rejects. */
-const { electionId, personId, ending } = defineProps<{ electionId: string; personId: string; ending: EndingView }>()
+const { electionId, personId, ending } = defineProps<{ electionId: string; personId: string; ending: PostEndingView }>()
 const emit = defineEmits<{ done: [] }>()
 const form = useForm({ draft: false, initial: { answer: '' } })
 
@@ -36,7 +36,10 @@ async function save() {
       name="confirmed"
       :label="t.checkEnding"
       :hint="ending.may_reject ? '' : t.ifWrong"
-      :options="{ ...(ending.may_confirm && { confirm: t.confirmEnding }), ...(ending.may_reject && { reject: t.rejectEnding }) }"
+      :options="{
+        ...(ending.may_confirm && { confirm: t.confirmEnding }),
+        ...(ending.may_reject && { reject: t.rejectEnding }),
+      }"
       list
     />
   </AppForm>

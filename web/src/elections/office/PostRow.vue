@@ -60,7 +60,13 @@ async function onLeft() {
         <DepartureTag :departure="post.departure" />
       </p>
       <p v-if="post.ended_for" class="soft">{{ post.ended_for }}</p>
-      <PostEnding v-if="post.ending" :election-id="electionId" :person-id="post.person_id" :ending="post.ending" @done="refresh" />
+      <PostEnding
+        v-if="post.ending"
+        :election-id="electionId"
+        :person-id="post.person_id"
+        :ending="post.ending"
+        @done="refresh"
+      />
       <p v-for="{ at, way, by } in post.invitations" :key="at" class="soft">
         {{ t.issued[way](by, formatDateTime(at)) }}
       </p>

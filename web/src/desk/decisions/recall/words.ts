@@ -35,7 +35,8 @@ const en: typeof zh = {
   day: 'Day of voting',
   isDemanded:
     'I have checked the signed demand: a tenth of the electors or households, or a third of the representatives',
-  standAside: 'The member concerned must leave the running of this vote to the others. If the committee gives no notice within 30 days, the district takes over.',
+  standAside:
+    'The member concerned must leave the running of this vote to the others. If the committee gives no notice within 30 days, the district takes over.',
   districtLeads: day => `The district has led this recall since ${day}.`,
   begin: 'Start the recall and publish the roll',
 }
