@@ -5,14 +5,12 @@ from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.governance.commands.base import GovernanceCommand
-from contracts.governance.commands.tasks import RuleOnTask
 from contracts.governance.views.conference import (
     AttendanceReceipt,
     CertifiedReceipt,
     MeetingReceipt,
     ResolutionReceipt,
 )
-from contracts.governance.views.tasks import TaskReceipt
 from contracts.limits import Code, limited, words
 
 _Title = Annotated[str, words(2, 200)]
@@ -139,22 +137,3 @@ class CertifyResolution(GovernanceCommand[CertifiedReceipt]):
     lead: Code
     text: _Text
     due_on: date
-
-
-class ReferTask(GovernanceCommand[TaskReceipt]):
-    """提交联席会议: put a disputed task on a meeting's agenda, instead of ruling on it.
-
-    The task's committee is invited. If the meeting closes without a resolution, the district has to rule.
-    """
-
-    method: ClassVar[str] = "refer_task"
-    command_id: UUID
-    task_id: UUID
-    meeting_id: UUID
-
-
-class ResolveTask(RuleOnTask):
-    """Record or correct a meeting's resolution on a disputed task, which ends the dispute like a ruling."""
-
-    method: ClassVar[str] = "resolve_task"
-    meeting_id: UUID

@@ -92,6 +92,25 @@ class RuleOnTask(GovernanceCommand[TaskReceipt]):
     corrects: Annotated[bool, described("It replaces the last ruling, which stays on record.")] = False
 
 
+class ReferTask(GovernanceCommand[TaskReceipt]):
+    """提交联席会议: put a disputed task on a meeting's agenda, instead of ruling on it.
+
+    The task's committee is invited. If the meeting closes without a resolution, the district has to rule.
+    """
+
+    method: ClassVar[str] = "refer_task"
+    command_id: UUID
+    task_id: UUID
+    meeting_id: UUID
+
+
+class ResolveTask(RuleOnTask):
+    """Record or correct a meeting's resolution on a disputed task, which ends the dispute like a ruling."""
+
+    method: ClassVar[str] = "resolve_task"
+    meeting_id: UUID
+
+
 class LinkTaskCanvass(GovernanceCommand[TaskReceipt]):
     """Link a task to the canvass whose results answer it."""
 

@@ -1,6 +1,7 @@
 """The joint conference 联席会议, for cases that three visits could not close, and for disputed tasks."""
 
 from contracts.governance.commands import conference as commands
+from contracts.governance.commands.tasks import ReferTask, ResolveTask
 from contracts.governance.queries import GetAgenda
 from contracts.vocabulary import Role
 from gateway.auth.access import CENTRE, COMMITTEE, DISPATCHER, only
@@ -60,14 +61,14 @@ routes.command(
 )
 routes.command(
     "/tasks/<uuid:task_id>/referral",
-    commands.ReferTask,
+    ReferTask,
     CENTRE,
     problems=("not_found", "conflict", "key_reused"),
     example=_OF_MEETING,
 )
 routes.command(
     "/tasks/<uuid:task_id>/resolution",
-    commands.ResolveTask,
+    ResolveTask,
     DISPATCHER,
     problems=(*_CHANGE, "quorum_missed", "too_early"),
     example=_OF_MEETING | {"ruling": "withdrawn", "reason": "不在准入清单内。"},

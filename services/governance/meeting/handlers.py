@@ -19,11 +19,10 @@ from contracts.governance.commands.conference import (
     CorrectAttendance,
     CorrectMeeting,
     DeclineItem,
-    ReferTask,
     ReplyToMeeting,
-    ResolveTask,
     TakeAttendance,
 )
+from contracts.governance.commands.tasks import ReferTask, ResolveTask
 from contracts.governance.events import MeetingChanged, MeetingNews, TaskNews
 from contracts.governance.views.conference import (
     AttendanceReceipt,

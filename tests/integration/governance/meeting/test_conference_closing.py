@@ -117,7 +117,7 @@ def test_nothing_is_recorded_before_the_meetings_day_and_a_held_meeting_stays_in
     assert move_to(database, 1) == "ok"
     early = (taking_attendance(), adopting(an_item()), declining(an_item()), certifying(category="0306"))
     assert [ask(database, each, DISPATCHER).get("code") for each in early] == ["too_early"] * 4
-    assert step(database, asks.ResolveTask, **TASK, ruling="withdrawn", reason="属实") == "too_early"
+    assert step(database, tasks.ResolveTask, **TASK, ruling="withdrawn", reason="属实") == "too_early"
     assert move_to(database, 0) == step(database, asks.TakeAttendance, members=9, present=7) == "ok"
     assert (move_to(database, 1), move_to(database, -1)) == ("invalid", "ok")
 
@@ -141,13 +141,13 @@ def test_every_resolution_is_published_with_its_owner_and_date_and_an_old_one_st
 def refer_dispute(database: Database) -> None:
     """The committee of c02 disputes a task of the guidance centre, which an inspector refers."""
     ask(database, proposing("census", community="c02"), somebody("giver", "department", department="DDC"))
-    assert step(database, asks.ReferTask, INSPECTOR, **TASK) == "conflict"
+    assert step(database, tasks.ReferTask, INSPECTOR, **TASK) == "conflict"
     ask(
         database,
         tasks.DisputeTask(command_id=uuid4(), **TASK, ground="off_list", reason="不是普查"),
         OTHER_COMMITTEE,
     )
-    assert [step(database, asks.ReferTask, who, **TASK) for who in (DISPATCHER, INSPECTOR)] == [
+    assert [step(database, tasks.ReferTask, who, **TASK) for who in (DISPATCHER, INSPECTOR)] == [
         "forbidden",
         "ok",
     ]
@@ -175,9 +175,9 @@ def test_a_resolution_closes_the_dispute_about_a_task(
     assert (rule(database), read_task(database).rule_by) == ("conflict", today + 30 * DAY)
     assert [len(agenda(database, who).meetings[0].tasks) for who in (COMMITTEE, OTHER_COMMITTEE)] == [0, 1]
     resolution = {**TASK, "ruling": ruling, "reason": "会议研究决定", "funding_fen": 90_000}
-    assert step(database, asks.ResolveTask, **resolution) == "conflict"
+    assert step(database, tasks.ResolveTask, **resolution) == "conflict"
     ask(database, taking_attendance(), DISPATCHER)
-    assert [step(database, asks.ResolveTask, who, **resolution) for who in (INSPECTOR, DISPATCHER)] == [
+    assert [step(database, tasks.ResolveTask, who, **resolution) for who in (INSPECTOR, DISPATCHER)] == [
         "forbidden",
         "ok",
     ]
@@ -187,13 +187,13 @@ def test_a_resolution_closes_the_dispute_about_a_task(
     assert (task.disputed_at, rule(database, corrects=True)) == (None, "conflict")
     assert (published.owner, published.due_on) == (owner, task.due_on if days is None else today + days * DAY)
     assert not any(each in repr(results(database)) for each in ("不是普查", "会议研究决定"))
-    assert step(database, asks.ResolveTask, **resolution, corrects=True) == "ok"
+    assert step(database, tasks.ResolveTask, **resolution, corrects=True) == "ok"
 
 
 def test_a_dispute_that_the_meeting_leaves_open_goes_back_to_the_district(database: Database) -> None:
     refer_dispute(database)
     step(database, asks.CloseMeeting)
-    assert (agenda(database).meetings[0].tasks, step(database, asks.ReferTask, INSPECTOR, **TASK)) == (
+    assert (agenda(database).meetings[0].tasks, step(database, tasks.ReferTask, INSPECTOR, **TASK)) == (
         (),
         "conflict",
     )

@@ -96,6 +96,6 @@ def test_after_thirty_days_only_the_district_records_or_withdraws_an_appraisal()
         appraised(first, "周晓峰", days=31, reason="改一改")
     withdrawn = appraised(first, by=DISTRICT, days=400, reason="登记错了会议")
     assert withdrawn.appraisals[-1].by_district
-    assert build_event(withdrawn, appraising()).is_withdrawn
+    assert build_event(withdrawn, appraising(), by=DISTRICT).is_withdrawn
     with pytest.raises(Invalid, match="every member"):
         appraised(published())
