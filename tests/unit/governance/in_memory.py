@@ -9,8 +9,10 @@ from services.governance.hearing import handlers as hearing
 from services.governance.hearing import people_handlers
 from services.governance.hearing.lifecycle import OVER
 from services.governance.hearing.repository import Hearings, Registrations
+from services.governance.ledger.repository import Ledger
 from services.governance.meeting import handlers as meeting
 from services.governance.meeting.repository import Items
+from services.governance.task.repository import Tasks
 from services.governance.topic import handlers as topic
 from services.governance.topic.repository import Supports, Topics
 from tests.support.memory import MemoryService
@@ -41,6 +43,8 @@ def governance(tables: dict[type[Any], list[Any]]) -> MemoryService:
         ),
         methods={
             Items: {"lock_waiting": all_items, "lock_for_meeting": all_items},
+            Ledger: {"lock": lambda *_: None},
+            Tasks: {"list_for_meeting": lambda *_: []},
             SignIns: {"list_present": lambda *_: []},
             Hearings: {"has_open_hearing": under_way},
             Registrations: {"list_active": of_hearing},
