@@ -21,6 +21,7 @@ const enabledButtons = (page: Element) =>
 
 test.each([
   ['convened', [{ step: 'sign_in' }, { step: 'open', not_before: at(2) }], '起可以宣布开会', '宣布开会', false],
+  ['convened', ['sign_in', 'open'].map(step => ({ step, not_before: at(2) })), '起可以宣布开会', '宣布开会', false],
   ['convened', [{ step: 'sign_in' }, { step: 'open' }], '人数已够', '宣布开会', true],
   ['published', [{ step: 'certify', lacks: [{ code: 'objections_open' }] }], '异议须全部答复', '确认结果', false],
   ['published', [{ step: 'certify' }], '此后可以确认结果', '确认结果', true],

@@ -133,12 +133,15 @@ const certify = () => sending.run(() => api.post(stepsUrl, { step: 'certify' }).
       </p>
       <AssemblyPrints v-if="record" :assembly="assembly" :record="record" :names="names" />
       <ErrorMessage v-else-if="recordQuery.error.value" :error="errorMessage(recordQuery.error.value)" />
-      <section v-if="can('sign_in') && (hasRegister || assembly.state === 'convened')" class="next">
-        <p class="quorum" role="status">
+      <section
+        v-if="assembly.state === 'convened' ? can('sign_in') || opensAt : can('sign_in') && hasRegister"
+        class="next"
+      >
+        <p v-if="can('sign_in')" class="quorum" role="status">
           <strong>{{ t.here(presentCount, assembly.entitled?.electorate) }}</strong>
           {{ shortfall > 0 ? t.missing(shortfall, assembly.entitled?.electorate) : t.enough }}
         </p>
-        <details v-if="record && hasRegister" :open="assembly.state === 'convened'">
+        <details v-if="record && hasRegister && can('sign_in')" :open="assembly.state === 'convened'">
           <summary>{{ assembly.state === 'convened' ? t.signIn : t.lateOrLeft }}</summary>
           <SignIn :assembly="assembly" :record="record" :names="names" :refresh="reload" />
         </details>
