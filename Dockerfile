@@ -13,8 +13,8 @@ RUN sh -e /opt/use_mirror.sh "$QIAOTOU_PACKAGE_MIRROR" \
         libffi8 libsqlite3-0 netbase tzdata \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --uid 10001 --no-create-home qiaotou \
-    && install -d -o qiaotou /cell /cell/run /cell/log /cell/media /cell/postgres /definitions /settings \
-        /settings/registry /settings/intake /settings/dispatch /settings/governance /settings/notify \
+    && install -d -o qiaotou /cell /cell/run /cell/log /cell/media /cell/postgres /cell/vote-keys /definitions \
+        /settings /settings/registry /settings/intake /settings/dispatch /settings/governance /settings/notify \
         /settings/relay /settings/live /settings/gateway /settings/grafana \
     && /usr/local/bin/python3 -m venv /opt/qiaotou
 ENV PATH=/opt/qiaotou/bin:$PATH

@@ -72,6 +72,7 @@ services:
       - cell:/cell
       - log:/cell/log
       - media:/cell/media
+      - vote-keys:/cell/vote-keys
       - definitions:/definitions
       - registry:/settings/registry
       - intake:/settings/intake
@@ -111,7 +112,11 @@ services:
     volumes: [registry:/settings/registry, log:/cell/log]
   intake: { <<: *process, command: python -m ops.container intake, volumes: [intake:/settings/intake:ro, log:/cell/log] }
   dispatch: { <<: *process, command: python -m ops.container dispatch, volumes: [dispatch:/settings/dispatch:ro, log:/cell/log] }
-  governance: { <<: *process, command: python -m ops.container governance, volumes: [governance:/settings/governance:ro, log:/cell/log] }
+  governance:
+    <<: *process
+    command: python -m ops.container governance
+    # Without `vote-keys`, the ballots of running secret votes cannot be opened.
+    volumes: [governance:/settings/governance:ro, log:/cell/log, vote-keys:/cell/vote-keys]
   notify: { <<: *process, command: python -m ops.container notify, volumes: [notify:/settings/notify:ro, log:/cell/log] }
   relay: { <<: *process, command: python -m ops.container relay, volumes: [relay:/settings/relay:ro, log:/cell/log] }
   live: { <<: *process, command: python -m ops.container live, volumes: [live:/settings/live:ro, log:/cell/log, run:/cell/run] }
@@ -152,6 +157,7 @@ services:
       - cell:/cell
       - log:/cell/log
       - media:/cell/media
+      - vote-keys:/cell/vote-keys
       - registry:/settings/registry
       # Where the gateway looks for the time of the last backup.
       - run:/gateway
@@ -172,6 +178,7 @@ services:
       - cell:/cell
       - log:/cell/log
       - media:/cell/media
+      - vote-keys:/cell/vote-keys
       - registry:/settings/registry
       - postgres:/cell/postgres
       - rabbitmq:/cell/rabbitmq
@@ -215,4 +222,4 @@ services:
 
 volumes:
   { cell: , media: , run: , definitions: , registry: , intake: , dispatch: , governance: , notify: , relay: , live: , gateway: , postgres: , rabbitmq: , prometheus: , grafana: ,
-    grafana-password: , log: , postgres-log: , rabbitmq-log: }
+    grafana-password: , vote-keys: , log: , postgres-log: , rabbitmq-log: }

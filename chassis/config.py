@@ -21,7 +21,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     `period_keys` (see `chassis.crypto.sealing`) and `codes_file`, to which demo and test cells write
     residents' sign-in codes. Registry and intake share `staff_key`. If `district` is set, signatures use it
     instead of the code under which the district was named. `host_number` counts from 1 in a cell with several
-    hosts, and is 0 otherwise.
+    hosts, and is 0 otherwise. Governance keeps the keys of secret votes in the folder `vote_keys`.
     """
 
     database_url: str = ""
@@ -39,6 +39,7 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     index_key: str = ""
     period_keys: str = ""
     staff_key: str = ""
+    vote_keys: str = ""
     codes_file: str = ""
     working_hours: str = "08:30-12:00,14:00-18:00"
     due_poll_s: float = 5.0

@@ -692,6 +692,9 @@ SENTENCES = {
         "预计恢复时间要晚于现在和开始时间，且不超过90天；还不确定可以不填"
     ),
     "choose a time between a week ago and 90 days ahead": "请选择过去7天到未来90天之间的时间",
+    "the key to this vote's ballots is missing on the server; ask the operator to put it back": (
+        "服务器上缺少本次投票的选票密钥，请联系运维人员找回"
+    ),
     "the lead has not completed its order; end the incident after that": (
         "主办单位还没有办结工单，请在办结后再结束事件"
     ),

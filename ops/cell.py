@@ -149,6 +149,17 @@ class Cell:
         return self.shared / "departments"
 
     @property
+    def vote_keys(self) -> Path:
+        """The folder with the key of each running secret vote, which is in no backup."""
+        return self.shared / "vote-keys"
+
+    def ensure_vote_keys(self) -> Path:
+        """Return the folder `vote_keys`, creating it on first use."""
+        self.vote_keys.mkdir(mode=0o700, exist_ok=True)
+        give_to_folder_owner(self.vote_keys)
+        return self.vote_keys
+
+    @property
     def hosts(self) -> list[Host]:
         """The hosts that run the cell together; empty for a cell on one machine."""
         return read_hosts(self.shared / HOSTS)

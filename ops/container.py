@@ -21,7 +21,7 @@ from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.process_counts import get_kind, read_counts
 from ops.program import CELL_VARIABLE, Program
-from ops.runtime import department_settings, first_cases
+from ops.runtime import clear_ballots, department_settings, first_cases
 from ops.runtime.display import Display
 from ops.runtime.mode import DEMO, PRODUCTION, read_requested_mode, resolve_mode
 from ops.runtime.processes import Wiring, build_applications, format_scrape_targets
@@ -83,6 +83,7 @@ def prepare(cell: Cell, *, mode: str) -> None:
     _wait_for_database(os.environ["DATABASE_URL"])
     servers.databases.create()
     migrate(servers)
+    clear_ballots.seal(cell, servers, mode=mode)
     seed(cell, servers, mode=mode)
     if mode == PRODUCTION:
         check_administrator(servers)

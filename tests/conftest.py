@@ -18,6 +18,7 @@ from tests.support.servers import (  # noqa: F401 - fixtures are found by their 
     server_cell,
     shared_database,
 )
+from tests.support.vote_keys import _shared_vote_keys, vote_keys  # noqa: F401
 
 
 def pytest_collection_finish() -> None:

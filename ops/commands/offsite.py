@@ -71,7 +71,7 @@ def commands() -> None:
     "--keys",
     metavar="PLACE",
     required=True,
-    help="A mounted or SFTP folder for keys, ballots and restic's password, which keeps no old versions.",
+    help="A mounted or SFTP folder for keys and restic's password, which keeps no old versions.",
 )
 @_ssh_key_option
 @click.option("--s3-option", "s3_options", multiple=True, help="Such as region=NAME or bucket-lookup=dns.")
@@ -209,7 +209,9 @@ def restore(
         check_outside_data_folders(cell, scratch or cell.folder)
         if not replaces:
             check_cell_is_empty(cell)
-        with download_backup(cell, connection, display, when=when, scratch=scratch or cell.folder) as found:
+        with download_backup(
+            cell, connection, display, when=when, scratch=scratch or cell.folder, is_trial=is_trial
+        ) as found:
             restore_backup(
                 folder, found.folder, found.keys_file, replace=replaces, yes=yes, is_trial=is_trial
             )

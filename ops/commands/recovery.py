@@ -19,7 +19,7 @@ from ops.commands.common import (
 )
 from ops.errors import OperatorError
 from ops.recovery import backup as cell_backup
-from ops.recovery import ballot_file, keys, nameless, series, trial
+from ops.recovery import keys, nameless, series, trial, vote_keys
 from ops.recovery import restore as cell_restore
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult
@@ -95,10 +95,10 @@ def backup(
             "Name a file for the cell's secrets: --keys FILE. The backup cannot be restored without them."
         )
     else:
-        found = _make_backup(require_cell(folder), out, keys_file, display)
+        found = _make_backup(require_cell(folder), out, keys_file, display, is_regular=into is not None)
     _show_manifest(found, display)
     if keys_file is not None:
-        _show_ballots(found, keys_file, display)
+        _warn_of_void_votes(found, keys_file, display)
     if into is not None:
         _prune(require_cell(folder), into, display, days=keep_days or series.KEEP_DAYS)
 
@@ -201,7 +201,7 @@ def _restore(cell: Cell, out: Path, keys_file: Path, display: Display, *, replac
         found, _ = cell_restore.check_backup(cell, out, keys_file)
         nameless.warn(found, keys_file, display)
         if not cell.is_trial:
-            _show_ballots(found, keys_file, display)
+            _warn_of_void_votes(found, keys_file, display, cell)
         if not yes:
             began = f"{found.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
             confirm(
@@ -252,12 +252,12 @@ def _is_own_backup(cell: Cell, backup: Manifest) -> bool:
         return False
 
 
-def _make_backup(cell: Cell, out: Path, keys_file: Path, display: Display) -> Manifest:
-    # It would replace the live cell's keys and ballots, and delete its old backups.
+def _make_backup(cell: Cell, out: Path, keys_file: Path, display: Display, *, is_regular: bool) -> Manifest:
+    # It would replace the live cell's keys, and delete its old backups.
     cell.refuse_if_trial("makes no backups")
     interrupt_on_sigterm()
     is_new = not keys_file.exists()
-    made = cell_backup.Backup(cell, display).make(out, keys_file)
+    made = cell_backup.Backup(cell, display).make(out, keys_file, is_regular=is_regular)
     if is_new:
         display.print(f"{keys_file} did not exist, and is a new copy of the cell's secrets.")
     display.print(f"Store {keys_file} in another place than {out}: together they reveal all personal data.")
@@ -305,18 +305,12 @@ def _show_manifest(found: Manifest, display: Display) -> None:
     display.table(f"{found.cell}, {ended}", ("file", "size", "SHA-256"), rows)
 
 
-def _show_ballots(found: Manifest, keys_file: Path, display: Display) -> None:
-    path = ballot_file.get_path(keys_file)
-    if ballot_file.read(keys_file, found):
-        display.print(
-            f"The ballots of running secret votes are in {path}, until the next backup replaces that file. "
-            "Keep no copy of it."
-        )
-    elif found.ballots_apart:
+def _warn_of_void_votes(found: Manifest, keys_file: Path, display: Display, cell: Cell | None = None) -> None:
+    if vote_keys.lacks_ballots(found, keys_file, cell):
         display.warning(
-            f"{path} does not hold this backup's secret ballots; it serves the latest backup alone. "
-            "A restore without them makes the secret votes void that were running.",
-            "这次备份的无记名选票已不在了，只有最近一次备份才有。恢复它，当时正在进行的无记名投票会作废。",
+            f"What opens this backup's secret ballots is not beside {keys_file}. A restore without it makes "
+            "the secret votes void that were running.",
+            "密钥文件旁没有这次备份里无记名选票的密钥。缺了它，恢复后当时正在进行的无记名投票会作废。",
         )
 
 

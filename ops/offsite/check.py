@@ -23,7 +23,7 @@ from ops.offsite import target
 from ops.offsite.download import Download, download_backup
 from ops.offsite.snapshots import Snapshot
 from ops.program import RunningProgram, get_base_environment
-from ops.recovery import ballot_file, keys, manifest
+from ops.recovery import keys, manifest, vote_keys
 from ops.recovery.restore import Restore, list_upload_files
 from ops.runtime.display import Display
 from ops.runtime.processes import build_person_key_variables
@@ -56,26 +56,24 @@ def check(cell: Cell, display: Display, *, scratch: Path) -> Checked:
         with display.stage("Checking the repository"), cell.locked("backup"):
             connection.open_repository().check()
         with download_backup(cell, connection, display, when=None, scratch=scratch) as backup:
-            ballots = _check_keys(backup)
+            _check_keys(backup)
             with (
                 display.stage("Restoring into a scratch cell"),
                 _open_scratch_cell(cell, scratch / f"scratch-{cell.digest}") as copy,
             ):
                 Restore(copy, Display(quiet=True), is_scratch=True).run(backup.folder, backup.keys_file)
-                checked = _inspect(copy, cell, backup.snapshot, ballots=ballots)
+                checked = _inspect(copy, cell, backup.snapshot)
     replace_private(cell.backup_record.with_name(CHECKED), datetime.now(UTC).isoformat())
     return checked
 
 
-def _check_keys(backup: Download) -> int:
-    """Check that the key place has the backup's period key and its ballots; return the number of ballots."""
+def _check_keys(backup: Download) -> None:
+    """Check that the key place has the backup's period key, and the keys of its secret votes."""
     found = manifest.read(backup.folder)
     if keys.read(backup.keys_file).has_outlived(found):
         raise OperatorError(f"The latest backup is so old that the key to its names is destroyed. {_AGAIN}")
-    ballots = ballot_file.read(backup.keys_file, found)
-    if found.ballots_apart and not ballots:
-        raise OperatorError(f"The key place lacks the ballots of a running secret vote. {_AGAIN}")
-    return len(ballots)
+    if vote_keys.lacks_ballots(found, backup.keys_file):
+        raise OperatorError(f"The key place lacks the key of a running secret vote. {_AGAIN}")
 
 
 @contextmanager
@@ -103,14 +101,17 @@ def _delete(folder: Path) -> None:
         shutil.rmtree(folder)
 
 
-def _inspect(copy: Cell, live: Cell, snapshot: Snapshot, *, ballots: int) -> Checked:
-    """Count a restored copy's cases, names and files. Raises: OperatorError if it lacks live files."""
+def _inspect(copy: Cell, live: Cell, snapshot: Snapshot) -> Checked:
+    """Count a restored copy's contents. Raises: OperatorError if it lacks live files."""
     postgres, servers = PostgresServer(copy), Servers(copy)
     running = RunningProgram(postgres.prepare(), copy.logs / "postgres.log")
     try:
         postgres.wait(running.check)
         with psycopg.connect(servers.databases.url("intake")) as connection:
             ((cases,),) = connection.execute("SELECT count(*) FROM cases").fetchall()
+        # The restore has opened them all, and has emptied the box of a vote in which it could not.
+        with psycopg.connect(servers.databases.url("governance")) as connection:
+            ((ballots,),) = connection.execute("SELECT count(*) FROM ballot_box").fetchall()
         names = _decrypt_names(copy, servers)
         files = {path for upload in list_upload_files(servers) for path in upload}
     finally:

@@ -114,10 +114,6 @@ class Repository:
         """Check that the repository has every part of every backup."""
         self._run("check", "--no-lock")
 
-    def read(self, snapshot: Snapshot, name: str) -> str:
-        """Return one text file of a backup."""
-        return self._run("dump", "--no-lock", snapshot.id, f"/{name}")
-
     def measure_bytes(self, snapshot: Snapshot) -> int:
         """Return the size of a backup's files."""
         return int(msgspec.json.decode(self._run("stats", "--no-lock", "--json", snapshot.id))["total_size"])

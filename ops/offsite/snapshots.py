@@ -13,7 +13,7 @@ from ops.errors import OperatorError
 # Shorter than a period of the keys, so that every backup can be restored with its names (ADR 0030).
 KEEP_DAYS = 28
 _ALL_FOR, _HOURLY_FOR = timedelta(days=1), timedelta(days=7)
-# Whatever their age: the newest may lack its ballots, if the machine died just then.
+# Whatever their age, in case the newest cannot be restored.
 _ALWAYS_KEPT = 2
 _WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 _DAYS_AGO = {"today": 0, "yesterday": 1, "今天": 0, "昨天": 1, "前天": 2}

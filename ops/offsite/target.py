@@ -18,7 +18,9 @@ from ops.recovery import archive
 from ops.runtime.offsite_schedule import get_target_file
 
 # The files in the key place.
-KEYS, BALLOTS, PASSWORD, POINTER = "keys.json", "keys.json.ballots", "restic-password", "repository.json"
+KEYS, VOTE_KEYS, PASSWORD, POINTER = "keys.json", "keys.json.votes", "restic-password", "repository.json"
+# Releases up to 0.5.0 kept the ballots of running secret votes there.
+BALLOTS = "keys.json.ballots"
 _SSH = (
     "BatchMode=yes",
     "ConnectTimeout=20",
@@ -42,8 +44,7 @@ class Pointer(msgspec.Struct, frozen=True, kw_only=True):
 class Target(msgspec.Struct, frozen=True, kw_only=True):
     """The addresses and credentials of the backup repository and of the key place, which stores the keys.
 
-    The target is not included in any backup, so that a restored copy never overwrites the keys and ballots of
-    the live cell.
+    The target is in no backup, so that a restored copy never overwrites the keys of the live cell.
     """
 
     keys: str
@@ -74,8 +75,8 @@ class Connection:
         place = places.parse(target.keys, self._ssh_options)
         if isinstance(place, places.Bucket):
             raise OperatorError(
-                "A bucket may keep old versions, so it cannot hold keys and ballots. Give --keys a mounted "
-                "folder or an SFTP address."
+                "A bucket may keep old versions, so it cannot hold keys. Give --keys a mounted folder or "
+                "an SFTP address."
             )
         self.key_place = place
 

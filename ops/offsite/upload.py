@@ -1,4 +1,4 @@
-"""One off-site backup: first the keys, then the data, then the ballots; and thinning."""
+"""One off-site backup: first the keys, then the data; and thinning."""
 
 import fcntl
 from collections.abc import Iterator
@@ -11,8 +11,8 @@ from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.offsite import snapshots, target
 from ops.offsite.restic import Repository, is_out_of_space
-from ops.offsite.target import BALLOTS, KEYS, POINTER, Connection
-from ops.recovery import manifest
+from ops.offsite.target import BALLOTS, KEYS, POINTER, VOTE_KEYS, Connection
+from ops.recovery import manifest, vote_keys
 from ops.recovery.backup import Backup, list_working_files
 from ops.runtime import offsite_schedule
 from ops.runtime.display import Display
@@ -29,16 +29,18 @@ _FULL = (
 def back_up(cell: Cell, display: Display) -> None:
     """Add a backup of the running cell to its repository. Raises: OperatorError."""
     with _connect_as_writer(cell) as (connection, repository, work):
-        folder = work / "snapshot"
-        made = Backup(cell, display, plain=True).stage(folder, work / KEYS)
+        folder, backup = work / "snapshot", Backup(cell, display, plain=True)
+        # First, so that a key which the cell has destroyed leaves the key place even while backups fail.
+        _send_vote_keys(cell, backup, connection, work)
+        made = backup.stage(folder, work / KEYS)
         # Also if the repository is away: the keys record erasures, and drop destroyed period keys.
         connection.key_place.put(work / KEYS)
-        if not made.ballots_apart:
-            connection.key_place.delete(BALLOTS)
+        _send_vote_keys(cell, backup, connection, work)
         with display.stage("Sending what is new"):
             unreadable = _send(cell, repository, folder, at=made.began_at)
-        if made.ballots_apart:
-            connection.key_place.put(work / BALLOTS)
+        backup.destroy_spent_keys()
+        _send_vote_keys(cell, backup, connection, work)
+        connection.key_place.delete(BALLOTS)
         if offsite_schedule.is_older(_get_thinning_marker(cell), _THIN_EVERY, now=datetime.now(UTC)):
             with display.stage("Thinning out old backups"):
                 _thin_after_backup(cell, repository)
@@ -67,13 +69,23 @@ def _connect_as_writer(cell: Cell) -> Iterator[tuple[Connection, Repository, Pat
         target.connect(target.load_as_writer(cell)) as connection,
         target.open_work_folder(cell.run / "offsite") as work,
     ):
-        connection.fetch(work, KEYS, POINTER)
+        connection.fetch(work, KEYS, VOTE_KEYS, POINTER)
         if connection.read_pointer(work).writer != connection.target.writer:
             raise OperatorError(
                 "Another copy of this cell has taken over its backups. If this one is the live cell, repeat "
                 "./qiaotou offsite setup with --take-over; otherwise run ./qiaotou offsite stop."
             )
         yield connection, connection.open_repository(cache=cell.run / "restic-cache"), work
+
+
+def _send_vote_keys(cell: Cell, backup: Backup, connection: Connection, work: Path) -> None:
+    """Give the key place the cell's keys of secret votes, and no others."""
+    if not vote_keys.update_copy(cell, work / KEYS, needed=backup.list_sealed_votes()):
+        return
+    if (work / VOTE_KEYS).exists():
+        connection.key_place.put(work / VOTE_KEYS)
+    else:
+        connection.key_place.delete(VOTE_KEYS)
 
 
 def _send(cell: Cell, repository: Repository, folder: Path, *, at: datetime) -> list[str]:

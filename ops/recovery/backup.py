@@ -7,10 +7,12 @@ from contextlib import suppress
 from datetime import datetime
 from pathlib import Path
 from typing import Any
+from uuid import UUID
 
 import msgspec
 import psycopg
 
+from chassis.crypto.vote_keys import VoteKeys
 from chassis.version import read_version
 from gateway.media.storage import INCOMING, METRICS_PREFIX
 from ops import cell_file, settings
@@ -18,8 +20,7 @@ from ops.cell import DATABASES, Cell
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.owner import give_to_folder_owner
-from ops.recovery import archive, ballot_box, ballot_file, cluster, keys, manifest
-from ops.recovery.ballot_file import SecretBallot
+from ops.recovery import archive, ballot_file, cluster, keys, manifest, vote_keys
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
 from ops.runtime.display import Display
@@ -30,19 +31,13 @@ from ops.servers.servers import Servers
 _SPARE_BYTES = 10**9
 _EPOCH = "SELECT coalesce(max(epoch), 1) FROM source_epoch"
 _REVISION = "SELECT version_num FROM alembic_version"
-# Until the ballot box is emptied, the database log shows who cast which ballot (docs/user/ballot-secrecy.md).
-_SECRETS = (
-    "SELECT count(*) FROM vote WHERE mode = 'secret' "
-    "AND (state IN ('open', 'extended', 'closed', 'counting') OR NOT swept)"
-)
-# Ballots are accepted from the announced time on, also while the state still says that the vote is to come.
-_IMMINENT = (
-    "SELECT count(*) FROM vote WHERE mode = 'secret' AND state = 'noticed' "
-    "AND opens_at < cell_now() + interval '6 hours'"
-)
-_OPENED = (
-    "SELECT count(*) FROM vote WHERE mode = 'secret' AND state NOT IN "
-    "('draft', 'studied', 'rule_bound', 'roll_requested', 'roll_published', 'roll_frozen', 'noticed')"
+_SEALED = "SELECT array(SELECT DISTINCT vote_id FROM ballot_box ORDER BY 1)"
+_EMPTIED = "SELECT array(SELECT id FROM vote WHERE box_emptied_at IS NOT NULL)"
+# Between `git pull` and `upgrade`, this code backs up the tables of 0.5.0, whose ballots are in the clear.
+_IS_SEALING = "SELECT to_regclass('clear_ballot') IS NOT NULL"
+_HAS_CLEAR = (
+    "SELECT EXISTS (SELECT FROM vote WHERE mode = 'secret' AND (state IN ('open', 'extended') OR NOT swept "
+    "OR (state = 'noticed' AND opens_at < cell_now() + interval '6 hours')))"
 )
 _NOT_OURS = (
     "This cell's PostgreSQL is the one that DATABASE_URL names, and its own tools back it up: the whole "
@@ -56,7 +51,7 @@ class Backup:
 
     def __init__(self, cell: Cell, display: Display, *, plain: bool = False) -> None:
         self._plain = plain
-        self._write_cluster = cluster.write_files if plain else cluster.write_archives
+        self._spent_keys: set[UUID] = set()
         self._cell = cell
         self._display = display
         self._servers = Servers(cell)
@@ -65,8 +60,14 @@ class Backup:
             raise OperatorError(_NOT_OURS.format(media=cell.media, secrets=cell.shared / "secrets.json"))
         self._postgres: PostgresServer = postgres
 
-    def make(self, out: Path, keys_file: Path) -> Manifest:
-        """Write a backup atomically and return its manifest. Raises: OperatorError."""
+    def make(self, out: Path, keys_file: Path, *, is_regular: bool = False) -> Manifest:
+        """Write a backup atomically and return its manifest.
+
+        The folder of `keys_file` is the key place of a series that `is_regular`, and gets the keys of running
+        secret votes. A single backup exports none, since no later one might destroy them there.
+
+        Raises: OperatorError.
+        """
         out, keys_file = out.resolve(), keys_file.resolve()
         if out.exists():
             raise OperatorError(f"{out} exists already. Name a new folder.")
@@ -80,14 +81,14 @@ class Backup:
             began_at = self._read_time()
             folder = Path(tempfile.mkdtemp(prefix=f".{out.name}.", dir=out.parent))
             try:
-                with self._display.stage("Copying database cluster"):
-                    ballots = self._copy_cluster(folder / manifest.CLUSTER)
-                made = self._write_rest(folder, keys_file, began_at=began_at, ballots=len(ballots))
+                self._copy_cluster(folder)
+                made = self._write_rest(folder, keys_file, began_at=began_at)
                 _rename_completed(folder, out)
             except BaseException:
                 shutil.rmtree(folder, ignore_errors=True)
                 raise
-            self._replace_ballots(ballot_file.get_path(keys_file), ballots, made)
+            self.destroy_spent_keys()
+            self._update_key_place(keys_file, made, is_regular=is_regular)
         # The backup is complete also where the cell's own disk is full.
         with suppress(OSError):
             self._cell.backup_record.write_text(made.began_at.isoformat(), encoding="ascii")
@@ -98,43 +99,50 @@ class Backup:
         """Write a temporary backup on the cell's own disk, under the lock `backup`. Raises: OperatorError."""
         began_at = self._read_time()
         folder.mkdir()
-        # Twice, for the second copy during a secret vote.
-        needed = 2 * sum(map(self._servers.databases.size, DATABASES)) + _SPARE_BYTES
+        needed = sum(map(self._servers.databases.size, DATABASES)) + _SPARE_BYTES
         if shutil.disk_usage(folder).free < needed:
             raise OperatorError(
                 f"A backup needs {needed / 1e9:.1f} GB free on the cell's disk: docs/runbook/disk-full.md."
             )
+        self._copy_cluster(folder)
+        return self._write_rest(folder, keys_file, began_at=began_at)
+
+    def list_sealed_votes(self) -> tuple[UUID, ...]:
+        """Return the votes that have sealed ballots now. Raises: OperatorError."""
+        return tuple(self._query_value("governance", _SEALED))
+
+    def destroy_spent_keys(self) -> None:
+        """Destroy the keys of the votes whose count this backup holds; call it once the backup is safe."""
+        for each in self._spent_keys:
+            VoteKeys(self._cell.vote_keys).destroy(each)
+
+    def _copy_cluster(self, folder: Path) -> None:
+        if self._query_value("governance", _IS_SEALING):
+            # Asked before the copy begins, which may not hold a later count.
+            emptied = {*self._query_value("governance", _EMPTIED)}.difference(self.list_sealed_votes())
+            self._spent_keys = emptied.intersection(VoteKeys(self._cell.vote_keys).list_votes())
+        elif self._query_value("governance", _HAS_CLEAR):
+            raise OperatorError(
+                "A secret vote is running, and its ballots are not sealed yet. Run ./qiaotou upgrade first."
+            )
         with self._display.stage("Copying database cluster"):
-            ballots = self._copy_cluster(folder / manifest.CLUSTER)
-        made = self._write_rest(folder, keys_file, began_at=began_at, ballots=len(ballots))
-        self._replace_ballots(ballot_file.get_path(keys_file), ballots, made)
-        return made
+            cluster.copy(self._postgres, folder / manifest.CLUSTER, plain=self._plain)
 
-    def _copy_cluster(self, folder: Path) -> list[SecretBallot]:
-        """Copy the cluster without the ballots of running secret votes, and return those ballots."""
-        cluster.remove_temporary_copy(self._postgres)
-        opened = self._count_opened_votes()
-        if opened is not None:
-            self._run_base_backup(folder)
-            # A restore gives the state at the end of the copy, but the log covers all of its time.
-            if self._count_opened_votes() == opened:
-                return []
-            shutil.rmtree(folder)
-        with cluster.run_temporary_copy(self._cell, self._postgres) as url:
-            ballots = ballot_box.take_out(url, self._servers.databases.name("governance"))
-            self._write_cluster(self._postgres, url, folder)
-        return ballots
-
-    def _replace_ballots(self, path: Path, ballots: list[SecretBallot], made: Manifest) -> None:
+    def _update_key_place(self, keys_file: Path, made: Manifest, *, is_regular: bool) -> None:
+        path, old_ballots = vote_keys.get_path(keys_file), ballot_file.get_path(keys_file)
         try:
-            ballot_file.replace(path, ballots, made, secret=self._cell.secret(keys.SEAL))
+            # Asked first, since keys that do not change may lie on a medium that is read-only.
+            if old_ballots.exists():
+                old_ballots.unlink()
+            if is_regular or path.exists():
+                vote_keys.update_copy(self._cell, keys_file, needed=made.sealed_votes or ())
         except OSError as error:
             raise OperatorError(
-                f"The backup is complete, but {path}, which is for the ballots of running secret votes, "
-                f"cannot be replaced: {error.strerror}. Make its folder writable and back up again."
+                f"The backup is complete, but {path}, which is for the keys of running secret votes, cannot "
+                f"be replaced: {error.strerror}. Make its folder writable and back up again."
             ) from error
 
-    def _write_rest(self, folder: Path, keys_file: Path, *, began_at: datetime, ballots: int) -> Manifest:
+    def _write_rest(self, folder: Path, keys_file: Path, *, began_at: datetime) -> Manifest:
         stage, ended_at = self._display.stage, self._read_time()
         # After the database, so that every upload it knows has its file.
         if not self._plain:
@@ -145,17 +153,12 @@ class Backup:
         archive.write(folder / cell_file.NAME, settings.encode_for_backup(self._cell))
         held = keys.collect_from_cell(self._cell)
         with stage("Hashing and sealing"):
-            made = self._build_manifest(folder, held, began_at, ended_at, ballots=ballots)
+            made = self._build_manifest(folder, held, began_at, ended_at)
             archive.write(folder / manifest.NAME, made.encode())
         keys.write(held, keys_file, at=began_at)
         return made
 
-    def _run_base_backup(self, folder: Path) -> None:
-        self._write_cluster(self._postgres, self._postgres.url, folder)
-
-    def _build_manifest(
-        self, folder: Path, held: Keys, began_at: datetime, ended_at: datetime, *, ballots: int
-    ) -> Manifest:
+    def _build_manifest(self, folder: Path, held: Keys, began_at: datetime, ended_at: datetime) -> Manifest:
         listed = [*folder.iterdir(), folder / manifest.CLUSTER_MANIFEST] if self._plain else folder.rglob("*")
         files = sorted(path for path in listed if path.is_file())
         return Manifest(
@@ -172,19 +175,9 @@ class Backup:
             sealing_version=held.sealing_version,
             ports=dict(self._cell.ports),
             period=msgspec.UNSET if held.periods is None else held.periods.needed,
-            ballots_apart=ballots or msgspec.UNSET,
+            sealed_votes=self.list_sealed_votes() or msgspec.UNSET,
             files={str(path.relative_to(folder)): manifest.digest_file(path) for path in files},
         ).with_seal(held.secrets[keys.SEAL])
-
-    def _count_opened_votes(self) -> int | None:
-        """Return how many secret votes have ever opened, or None while one is running or about to open."""
-        # Counted first, so that a vote which opens and ends before the next check changes the number.
-        opened = int(self._query_value("governance", _OPENED))
-        return (
-            None
-            if self._query_value("governance", _IMMINENT) or count_secret_votes(self._servers)
-            else opened
-        )
 
     def _read_time(self) -> datetime:
         """Return the database server's real time."""
@@ -192,23 +185,14 @@ class Backup:
         return now
 
     def _query_value(self, service: str, query: str) -> Any:
-        return _query_value(self._servers, service, query)
-
-
-def count_secret_votes(servers: Servers) -> int:
-    """Return the number of running secret votes, whose ballots must not be copied. Raises: OperatorError."""
-    return int(_query_value(servers, "governance", _SECRETS))
-
-
-def _query_value(servers: Servers, service: str, query: str) -> Any:
-    try:
-        with psycopg.connect(servers.databases.url(service), connect_timeout=10) as connection:
-            row = connection.execute(query.encode()).fetchone()
-    except psycopg.OperationalError as error:
-        raise OperatorError(
-            "The database does not accept connections. ./qiaotou up starts the cell."
-        ) from error
-    return None if row is None else row[0]
+        try:
+            with psycopg.connect(self._servers.databases.url(service), connect_timeout=10) as connection:
+                row = connection.execute(query.encode()).fetchone()
+        except psycopg.OperationalError as error:
+            raise OperatorError(
+                "The database does not accept connections. ./qiaotou up starts the cell."
+            ) from error
+        return None if row is None else row[0]
 
 
 def verify(folder: Path, *, keys_file: Path | None = None) -> Manifest:

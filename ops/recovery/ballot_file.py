@@ -1,24 +1,21 @@
-"""The ballots of running secret votes: one file beside the keys, which belongs to the latest backup alone.
-
-Two such files would show what those chose who voted between them, so every backup replaces or deletes it. The
-manifest has no hash of it, because published ballots could be tried against that. See ADR 0048.
-"""
+"""Reads the file in which releases up to 0.5.0 kept the secret ballots of their latest backup."""
 
 import hmac
-from collections.abc import Iterable
+from collections.abc import Sequence
 from hashlib import sha256
 from pathlib import Path
 from uuid import UUID
 
 import msgspec
+import psycopg
 
 from ops.errors import OperatorError
-from ops.recovery import archive, keys
+from ops.recovery import keys
 from ops.recovery.manifest import Manifest
 
 
-class SecretBallot(msgspec.Struct, frozen=True, order=True):
-    """A row of the ballot box; rows are ordered by their random ids."""
+class SecretBallot(msgspec.Struct, frozen=True):
+    """A row of the ballot box as it was then."""
 
     id: UUID
     vote_id: UUID
@@ -40,21 +37,6 @@ def get_path(keys_file: Path) -> Path:
     return keys_file.with_name(f"{keys_file.name}.ballots")
 
 
-def replace(path: Path, ballots: Iterable[SecretBallot], backup: Manifest, *, secret: str) -> None:
-    """Replace the previous backup's ballots by this backup's. If it has no ballots, delete the file."""
-    ordered, new = sorted(ballots), path.with_name(f".{path.name}.new")
-    # Asked first, since keys that do not change may lie on a medium that is read-only.
-    if not (ordered or path.exists() or new.exists()):
-        return
-    new.unlink(missing_ok=True)
-    if ordered:
-        archive.write(new, msgspec.json.encode(_Content(ordered, _seal(ordered, backup, secret))))
-        new.replace(path)
-    else:
-        path.unlink(missing_ok=True)
-    archive.sync_folder(path.parent)
-
-
 def read(keys_file: Path, backup: Manifest) -> list[SecretBallot]:
     """Return the ballots of a backup; none if their file is missing, damaged or that of another backup.
 
@@ -71,6 +53,16 @@ def read(keys_file: Path, backup: Manifest) -> list[SecretBallot]:
         return []
     seal = _seal(found.ballots, backup, keys.read(keys_file).for_backup(backup).secrets[keys.SEAL])
     return found.ballots if hmac.compare_digest(found.seal.encode(), seal.encode()) else []
+
+
+def put_back(url: str, ballots: Sequence[SecretBallot]) -> None:
+    """Put ballots into governance's restored and migrated database, where they wait to be sealed."""
+    with (
+        psycopg.connect(url) as connection,
+        connection.cursor().copy("COPY clear_ballot (id, vote_id, choice, nonce) FROM STDIN") as copy,
+    ):
+        for each in ballots:
+            copy.write_row((each.id, each.vote_id, each.choice, each.nonce))
 
 
 def _seal(ballots: list[SecretBallot], backup: Manifest, secret: str) -> str:

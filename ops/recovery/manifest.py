@@ -5,6 +5,7 @@ import platform
 from datetime import datetime
 from hashlib import file_digest, sha256
 from pathlib import Path
+from uuid import UUID
 
 import msgspec
 
@@ -55,7 +56,9 @@ class Manifest(msgspec.Struct, frozen=True, kw_only=True):
     seal: str = ""
     # Left out where it is unknown, so that the seal of a manifest without it holds.
     period: int | msgspec.UnsetType = msgspec.UNSET
-    # The number of secret ballots that are in the file of ballots instead; left out if there are none.
+    # The secret votes whose ballots need their key; left out if there are none.
+    sealed_votes: tuple[UUID, ...] | msgspec.UnsetType = msgspec.UNSET
+    # Up to 0.5.0: the number of secret ballots that are in the file of ballots instead.
     ballots_apart: int | msgspec.UnsetType = msgspec.UNSET
 
     def with_seal(self, secret: str) -> Manifest:

@@ -15,12 +15,12 @@ from ops.cell import DATABASES, Cell, LostSecretsError
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram, end_processes, get_base_environment, run_module
-from ops.recovery import archive, ballot_box, ballot_file, keys, manifest, nameless
+from ops.recovery import archive, ballot_file, keys, manifest, nameless, vote_keys, votes
 from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult, roll_forward
-from ops.runtime import period_keys
+from ops.runtime import clear_ballots, period_keys
 from ops.runtime.display import Display
 from ops.runtime.processes import build_environment
 from ops.runtime.startup import check_restore_complete, get_restore_marker, migrate
@@ -47,8 +47,8 @@ class RestoreResult(NamedTuple):
 class Restore:
     """Restores a backup into an empty cell. A scratch cell gets neither its settings nor its ports.
 
-    A trial copy gets no secret ballots, which could be counted early, and not the ports, to which the live
-    cell's proxy and departments connect.
+    A trial copy gets no vote's key, with which it could be counted early, and not the ports, to which the
+    live cell's proxy and departments connect.
     """
 
     def __init__(self, cell: Cell, display: Display, *, is_scratch: bool = False) -> None:
@@ -70,6 +70,8 @@ class Restore:
         save_servers(self._cell)
         get_restore_marker(self._cell).touch()
         keys.install(held, self._cell)
+        if not self._cell.is_trial:
+            vote_keys.install(self._cell, keys_file)
         self._cell.update_file(name=found.cell, mode=found.mode)
         if self._is_scratch:
             self._cell.replace_secret_settings({})
@@ -171,7 +173,7 @@ def resume_databases(
     """Prepare restored databases for an empty broker.
 
     `known_until`, if given, is the time up to which nothing was lost; departments and staff are notified of
-    that time. `ballots` are the secret ballots that were stored separately from the backup.
+    that time. `ballots` are the secret ballots that an earlier release stored beside the backup.
 
     Raises: OperatorError.
     """
@@ -183,8 +185,9 @@ def resume_databases(
         urls = {service: servers.databases.url(service) for service in DATABASES}
         rolled_back = roll_forward(urls, known_until=known_until)
         resend_orders(cell, servers, mode=mode, known_until=known_until)
-    ballot_box.put_back(servers, ballots)
-    ballot_box.settle_votes(cell, servers, display, mode=mode)
+    ballot_file.put_back(urls["governance"], ballots)
+    clear_ballots.seal(cell, servers, mode=mode)
+    votes.settle(cell, servers, display, mode=mode)
     nameless.remove_unreadable(cell, servers, display, mode=mode)
     return rolled_back
 

@@ -27,6 +27,7 @@ _SHARED_FILES = (
     "sealing-version",
     "period-keys.json",
     "period-keys-made",
+    "vote-keys",
     "departments.json",
     "departments",
     "media",

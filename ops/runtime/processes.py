@@ -35,6 +35,7 @@ _SENDING = "relay"
 WITHOUT_DATABASE = "live"
 _SIGNING = frozenset({"intake", "governance"})
 _KEEPING = "registry"
+_VOTING = "governance"
 _KNOWING_STAFF = frozenset({"registry", "intake"})
 # Variables of the caller that are passed on to every process.
 _PASSED_ON = (*PASSED_ON, "QIAOTOU_DUE_POLL_S")
@@ -105,6 +106,8 @@ def build_environment(
         variables |= {"QIAOTOU_PROCESS": str(alike.index(name)), "QIAOTOU_PROCESSES": str(len(alike))}
     if process in _SIGNING:
         variables["QIAOTOU_SIGNING_KEY"] = derive_signing_key(cell)
+    if process == _VOTING:
+        variables["QIAOTOU_VOTE_KEYS"] = str(cell.ensure_vote_keys())
     if process in _KNOWING_STAFF:
         variables["QIAOTOU_STAFF_KEY"] = _derive_staff_key(cell)
     if process == _KEEPING:

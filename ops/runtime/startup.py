@@ -13,7 +13,7 @@ from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.program import Program, end_processes, run_module
-from ops.runtime import hosts, offsite_schedule, production, watchdog
+from ops.runtime import clear_ballots, hosts, offsite_schedule, production, watchdog
 from ops.runtime.department_settings import write_settings
 from ops.runtime.display import Display
 from ops.runtime.mode import PRODUCTION, record_mode
@@ -116,6 +116,7 @@ class Startup:
         with stage(f"Migrating {len(DATABASES)} databases"):
             servers.databases.create()
             migrate(servers)
+            clear_ballots.seal(self._cell, servers, mode=self._mode)
         with stage("Loading reference data, issuing tokens to departments"):
             seed(self._cell, servers, mode=self._mode)
             if self._mode == PRODUCTION:

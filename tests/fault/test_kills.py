@@ -248,7 +248,7 @@ def test_every_household_has_one_ballot(after_kills: AfterKills) -> None:
     assert number >= 10
     assert set(people.taken.values()) == {1}
     assert _rows(cell, "governance", "SELECT count(*) FROM participation") == [(number,)]
-    ballots = _rows(cell, "governance", "SELECT count(*), count(DISTINCT id) FROM ballot_box")
+    ballots = _rows(cell, "governance", "SELECT count(*), count(DISTINCT tag) FROM ballot_box")
     assert ballots == [(number, number)]
     assert people.committee.view()["participated"] == number
 

@@ -21,7 +21,7 @@ from gateway.clock import READ_AGAIN_S
 from gateway.settings import GatewaySettings
 from ops.cell import DATABASES, Cell
 from ops.program import CELL_VARIABLE
-from ops.runtime import period_keys
+from ops.runtime import clear_ballots, period_keys
 from ops.runtime.processes import build_environment, derive_signing_key
 from ops.runtime.startup import migrate
 from ops.servers.postgres import PostgresServer
@@ -108,6 +108,7 @@ def open_inline(snapshot: Path, cell: Cell, postgres: PostgresServer) -> Iterato
         services = _Services({name: stack.enter_context(closing(each)) for name, each in databases.items()})
         services.skip_stored_events()
         migrate(servers)
+        clear_ballots.seal(cell, servers, mode=cell.mode)
         seed(databases["registry"], mode=cell.mode)
         services.deliver()
         services.run_timers()
@@ -124,6 +125,7 @@ def _settings_of(cell: Cell, servers: Servers) -> Iterator[None]:
     """Give this process the keys of a cell."""
     variables = build_environment(cell, servers, "registry", mode=cell.mode)
     variables |= {"QIAOTOU_SIGNING_KEY": derive_signing_key(cell), "QIAOTOU_ARGON2": "1,1024,1"}
+    variables["QIAOTOU_VOTE_KEYS"] = str(cell.ensure_vote_keys())
     with pytest.MonkeyPatch.context() as patch:
         for name in variables.keys() - {"HOME", CELL_VARIABLE}:
             patch.setenv(name, variables[name])

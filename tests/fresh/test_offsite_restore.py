@@ -88,6 +88,8 @@ def assert_no_ballot_or_key_in_repository(cell: Cell, ballots: list[Trace], *, p
     """Search every decrypted byte of every backup; `present` shows that the search finds things."""
     held, saved = keys.collect_from_cell(cell), target.load(cell)
     secrets = [*held.secrets.values(), held.periods.key, saved.password, saved.ssh_key.splitlines()[3]]
+    vote_keys = [each.read_bytes() for each in cell.vote_keys.iterdir()]
+    assert vote_keys
     with target.connect(saved) as connection:
         repository = connection.open_repository()
         for snapshot in repository.list_snapshots():
@@ -96,6 +98,7 @@ def assert_no_ballot_or_key_in_repository(cell: Cell, ballots: list[Trace], *, p
             content = b"".join(each.read_bytes().replace(bytes(64), b"") for each in list_files_below(folder))
             assert present in content
             assert not any_in(content, ballots)
+            assert not any(each in content for each in vote_keys)
             assert not any(each.encode() in content for each in secrets)
 
 

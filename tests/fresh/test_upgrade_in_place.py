@@ -43,7 +43,7 @@ def upgrade():
     op.execute("SELECT 1 / 0")
 """
 KEPT = {
-    "governance": ("SELECT id, choice FROM ballot_box ORDER BY id", "SELECT count(*) FROM participation"),
+    "governance": ("SELECT vote_id FROM ballot_box ORDER BY 1", "SELECT count(*) FROM participation"),
     "intake": ("SELECT case_id, number FROM cases ORDER BY 1",),
     "dispatch": ("SELECT message_key, state, body FROM inbox_parked ORDER BY 1",),
 }

@@ -1,5 +1,6 @@
 """Searches tables, files and messages for the ballots of a secret vote."""
 
+import struct
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -7,6 +8,8 @@ from typing import Any, NamedTuple
 import psycopg
 from psycopg import sql
 from qiaotou_verifier.bundle import hashes_of
+
+from contracts.governance.commands.votes import CastBallot
 
 _FILES = """
 SELECT pg_relation_filepath(part) FROM unnest(%s::text[]) AS asked(name), LATERAL (
@@ -21,6 +24,10 @@ class Trace(NamedTuple):
 
     leaf: dict[str, Any]
 
+    @classmethod
+    def of(cls, cast: CastBallot) -> Trace:
+        return cls({"ballot_id": str(cast.ballot_id), "choice": list(cast.choice), "nonce": cast.nonce})
+
     @property
     def receipt(self) -> str:
         return hashes_of([self.leaf])[0].hex()
@@ -31,6 +38,19 @@ class Trace(NamedTuple):
         forms = [text.encode() for text in texts]
         raw = bytes.fromhex(texts[0].replace("-", ""))
         return any(form in said for form in (*forms, *(each.hex().encode() for each in forms), raw))
+
+    def has_choice_in(self, said: bytes) -> bool:
+        """Return whether its one option stands alone in a list: in JSON, in a dump, or in a stored array."""
+        (option,) = (each.encode() for each in self.leaf["choice"])
+        # The type `text`, one element, the first index, and the element's length.
+        stored = struct.pack("=4i", 25, 1, 1, (4 + len(option)) * 4) + option
+        return any(form in said for form in (b'["%s"]' % option, b"{%s}" % option, stored))
+
+
+def read_files(*folders: Path) -> bytes:
+    """Return all files below some folders, without their long runs of zeros."""
+    files = (file for folder in folders for file in folder.rglob("*"))
+    return b"".join(_content(file).replace(bytes(256), b"") for file in files)
 
 
 def any_in(said: bytes, ballots: Iterable[Trace]) -> bool:

@@ -14,7 +14,7 @@ import psycopg
 from ops.admin import clock
 from ops.cell import DATABASES, SERVICES, Cell
 from ops.program import RunningProgram
-from ops.recovery import archive, keys
+from ops.recovery import archive, keys, vote_keys
 from ops.recovery.restore import resume_databases
 from ops.runtime.display import Display
 from ops.servers.postgres import PostgresServer
@@ -58,6 +58,7 @@ def save_snapshot(cell: Cell, path: Path) -> None:
             _run_postgres_tool(cell, "pg_dump", service, *options)
         archive.pack(cell.media, folder / _MEDIA)
         keys.write(keys.collect_from_cell(cell), folder / _KEYS)
+        vote_keys.update_copy(cell, folder / _KEYS, needed=())
         with psycopg.connect(registry) as connection:
             ((transaction,),) = connection.execute(_TRANSACTION).fetchall()
         state = _State(cell.mode, clock.open_clock(cell).read().now, int(transaction))
@@ -93,6 +94,7 @@ def _unpack(path: Path, cell: Cell) -> Iterator[tuple[Path, _State]]:
         with tarfile.open(path) as tar:
             tar.extractall(folder, filter="data")
         keys.install(keys.read(folder / _KEYS), cell)
+        vote_keys.install(cell, folder / _KEYS)
         archive.unpack(folder / _MEDIA, cell.media, user=None)
         state = msgspec.json.decode((folder / _STATE).read_bytes(), type=_State)
         cell.save_mode(state.mode)

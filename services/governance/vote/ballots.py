@@ -1,12 +1,6 @@
-"""Ballots in PostgreSQL.
-
-Participations are written in the order of their ids, and secret ballots in random order, so neither order
-reveals the other. At the end of a vote all ballots are written again in random order, in one statement: from
-then on neither the position of a row nor its transaction says anything. See docs/user/ballot-secrecy.md.
-"""
+"""Participations and open ballots in PostgreSQL; `ballot_box` has the secret ones."""
 
 from datetime import datetime
-from secrets import SystemRandom
 from typing import Any, ClassVar, NamedTuple
 from uuid import UUID
 
@@ -18,8 +12,9 @@ from chassis.data.store import Change, Journal, Store
 from chassis.data.table_store import TableStore
 from contracts.governance.views.votes import BallotMode
 from services.governance.vote.ballot import Ballot
+from services.governance.vote.ballot_box import list_secret_ballots
 from services.governance.vote.casting import OpenBallot, Participation
-from services.governance.vote.models import ballot, ballot_box, open_ballot, participation
+from services.governance.vote.models import open_ballot, participation
 from services.governance.vote.vote import Vote
 
 Key = tuple[UUID, UUID]
@@ -28,22 +23,12 @@ SELECT id, vote_id, entitlement_id, area_hundredths_m2, choice, nonce, cast_by, 
 FROM unnest(CAST(:votes AS uuid[]), CAST(:entitlements AS uuid[])) AS asked (vote_id, entitlement_id)
 JOIN open_ballot USING (vote_id, entitlement_id) ORDER BY vote_id, entitlement_id, conflicting
 """)
-_TAKEN = sa.text(
-    "SELECT id, vote_id, choice, nonce FROM ballot_box WHERE id = ANY(:keys) "
-    "UNION ALL SELECT id, vote_id, choice, nonce FROM ballot WHERE id = ANY(:keys)"
-)
-_BOTH = (
-    "SELECT id, choice, nonce, on_paper FROM ballot_box WHERE vote_id = %(vote_id)s "
-    "UNION ALL SELECT id, choice, nonce, on_paper FROM ballot WHERE vote_id = %(vote_id)s"
-)
 _COUNTED = sa.text(
     "SELECT id, choice, nonce, entitlement_id, area_hundredths_m2 FROM open_ballot b "
     "WHERE vote_id = :vote_id AND NOT EXISTS (SELECT 1 FROM open_ballot c WHERE c.conflicting "
     "AND (c.vote_id, c.entitlement_id) = (b.vote_id, b.entitlement_id))"
 )
 _QUARANTINED = sa.text("SELECT count(*) FROM open_ballot WHERE vote_id = :vote_id AND conflicting")
-_EMPTY_BOX = "DELETE FROM ballot_box WHERE vote_id = %(vote_id)s"
-_EMPTY_TABLE = "DELETE FROM ballot WHERE vote_id = %(vote_id)s"
 _FORGET_VOTERS = "DELETE FROM participation WHERE vote_id = %(vote_id)s"
 # An open ballot that was entered again in the same transaction stays.
 _TAKE_OUT = "DELETE FROM ballot WHERE vote_id = %(vote_id)s AND on_paper"
@@ -64,7 +49,6 @@ _SETTLE = (
     "UPDATE open_ballot SET conflicting = false WHERE vote_id = %(vote_id)s "
     "AND entitlement_id = %(entitlement_id)s"
 )
-_rng = SystemRandom()
 
 
 class Participations(TableStore[Key, Participation], table=participation, lock="UPDATE"):
@@ -76,29 +60,6 @@ class Participations(TableStore[Key, Participation], table=participation, lock="
         A second use of an entitlement fails the transaction, which is then retried.
         """
         super().save_many(sorted(changes, key=lambda change: str(change.new.entitlement_id)))
-
-
-class BoxedBallot(NamedTuple):
-    """A secret ballot and its vote; `on_paper` is None for rows that predate that column."""
-
-    vote_id: UUID
-    ballot: Ballot
-    on_paper: bool | None = False
-
-
-class BallotBox(Store[UUID, BoxedBallot]):
-    """Secret ballots by id."""
-
-    def load_many(self, keys: list[UUID]) -> dict[UUID, BoxedBallot]:
-        """Read the ballots that have these ids."""
-        rows = self.connection.execute(_TAKEN, {"keys": keys}).mappings()
-        return {row["id"]: BoxedBallot(row["vote_id"], msgspec.convert(row, Ballot)) for row in rows}
-
-    def save_many(self, changes: list[Change[UUID, BoxedBallot]]) -> None:
-        """Insert new ballots in random order."""
-        new = [_to_box_row(change.new) for change in changes]
-        _rng.shuffle(new)
-        bulk.insert(self.connection, ballot_box, new)
 
 
 class OpenBallots(Store[Key, tuple[OpenBallot, ...]]):
@@ -144,29 +105,13 @@ class CoOwnerAgreements(Journal[CoOwnerAgreement]):
                 direct.execute(self.connection, statement, each._asdict())
 
 
-class BallotShuffles(Journal[UUID]):
-    """The votes whose secret ballots this unit of work moves out of the box, in random order."""
-
-    flush_order: ClassVar[int] = 20
-
-    def write_many(self, rows: list[UUID]) -> None:
-        """Rewrite these votes' ballots in random order; the votes are locked against new ballots."""
-        for vote_id in rows:
-            box_rows = [_to_box_row(each) for each in _list_secret_ballots(self.connection, vote_id)]
-            _rng.shuffle(box_rows)
-            direct.execute(self.connection, _EMPTY_BOX, {"vote_id": vote_id})
-            direct.execute(self.connection, _EMPTY_TABLE, {"vote_id": vote_id})
-            bulk.insert(self.connection, ballot, box_rows)
-
-
-class BallotDestructions(Journal[UUID]):
+class CancelledParticipations(Journal[UUID]):
     """The votes with boxes whose online ballots this unit of work destroys."""
 
     def write_many(self, rows: list[UUID]) -> None:
-        """Delete the ballots unread, and the participations, so that their voters can vote again."""
+        """Delete the participations, so that their voters can vote again."""
         for vote_id in rows:
-            for statement in (_EMPTY_BOX, _FORGET_VOTERS):
-                direct.execute(self.connection, statement, {"vote_id": vote_id})
+            direct.execute(self.connection, _FORGET_VOTERS, {"vote_id": vote_id})
 
 
 class PaperRecount(NamedTuple):
@@ -179,7 +124,8 @@ class PaperRecount(NamedTuple):
 class PaperRecounts(Journal[PaperRecount]):
     """Removes the paper ballots of votes whose slips are to be entered again."""
 
-    flush_order: ClassVar[int] = BallotShuffles.flush_order + 1
+    # After the box of a count in the same batch has been emptied.
+    flush_order: ClassVar[int] = 21
 
     def write_many(self, rows: list[PaperRecount]) -> None:
         """Delete the paper ballots; the slips keep their earlier entries."""
@@ -189,18 +135,11 @@ class PaperRecounts(Journal[PaperRecount]):
 
 
 def list_ballots(connection: sa.Connection, vote: Vote) -> tuple[Ballot, ...]:
-    """Return the ballots that count, in no particular order."""
+    """Return the ballots that count, in no particular order. Raises: VoteKeyMissing."""
     if vote.mode is BallotMode.SECRET:
-        return tuple(each.ballot for each in _list_secret_ballots(connection, vote.id))
+        return tuple(each.ballot for each in list_secret_ballots(connection, vote.id))
     rows = connection.execute(_COUNTED, {"vote_id": vote.id}).mappings()
     return tuple(_build_ballot(**row) for row in rows)
-
-
-def _list_secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[BoxedBallot]:
-    rows = direct.rows(connection, _BOTH, {"vote_id": vote_id})
-    return [
-        BoxedBallot(vote_id, _build_ballot(id=row[0], choice=row[1], nonce=row[2]), row[3]) for row in rows
-    ]
 
 
 def _build_ballot(*, choice: list[str], **fields: Any) -> Ballot:
@@ -212,18 +151,13 @@ def _to_key_params(keys: list[Key]) -> dict[str, list[UUID]]:
     return {"votes": [key[0] for key in keys], "entitlements": [key[1] for key in keys]}
 
 
-def _to_box_row(each: BoxedBallot) -> dict[str, object]:
-    return {**_to_ballot_row(each.vote_id, each.ballot), "on_paper": each.on_paper}
-
-
-def _to_ballot_row(vote_id: UUID, each: Ballot) -> dict[str, object]:
-    return {"id": each.id, "vote_id": vote_id, "choice": each.choice, "nonce": each.nonce}
-
-
 def _to_open_ballot_row(each: OpenBallot) -> dict[str, object]:
     named = each.ballot
     return {
-        **_to_ballot_row(each.vote_id, named),
+        "id": named.id,
+        "vote_id": each.vote_id,
+        "choice": named.choice,
+        "nonce": named.nonce,
         "entitlement_id": named.entitlement_id,
         "area_hundredths_m2": named.area_hundredths_m2,
         "cast_by": each.cast_by,

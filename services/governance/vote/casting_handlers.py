@@ -11,26 +11,21 @@ from services.governance import metrics
 from services.governance.authority import require_account
 from services.governance.reference.departures import refuse_dead
 from services.governance.roll.repository import Electorate
-from services.governance.vote.ballots import (
-    BallotBox,
-    BoxedBallot,
-    CoOwnerAgreement,
-    CoOwnerAgreements,
-    OpenBallots,
-    Participations,
-)
+from services.governance.vote.ballot_box import put_sealed
+from services.governance.vote.ballots import CoOwnerAgreement, CoOwnerAgreements, OpenBallots, Participations
 from services.governance.vote.casting import CastOutcome, cast
 from services.governance.vote.departed import refuse_barred
-from services.governance.vote.errors import BallotExists, PhoneUnconfirmed, UnknownVote
+from services.governance.vote.errors import PhoneUnconfirmed, UnknownVote
 from services.governance.vote.mandate_repository import MandateStore
 from services.governance.vote.reads import is_paper_only
 from services.governance.vote.repository import RunningVotes
+from services.governance.vote.vote import Vote
 
 
 def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
     """投票: cast a ballot.
 
-    Raises: UnknownVote, PhoneUnconfirmed, BallotExists, Conflict for the dead, and as `casting.cast`.
+    Raises: UnknownVote, PhoneUnconfirmed, Conflict for the dead, and as `casting.cast` and `put_sealed`.
     """
     vote = uow.store(RunningVotes).get(command.vote_id)
     if vote is None:
@@ -59,19 +54,16 @@ def cast_ballot(command: CastBallot, uow: UnitOfWork) -> BallotReceipt:
         refuse_barred(vote, for_whom, uow)
     if outcome.standing is Standing.AGREED:
         uow.store(CoOwnerAgreements).append(CoOwnerAgreement(*key, require_account(uow.principal)))
-    _save_ballot(outcome, vote.id, uow)
+    _save_ballot(outcome, vote, uow)
     if outcome.named is not None:
         uow.store(OpenBallots).put(key, (*before, outcome.named))
     uow.after_commit(metrics.BALLOTS.labels(vote.mode.value).inc)
     return BallotReceipt(vote_id=vote.id, entitlement_id=command.entitlement_id, standing=outcome.standing)
 
 
-def _save_ballot(outcome: CastOutcome, vote_id: UUID, uow: UnitOfWork) -> None:
+def _save_ballot(outcome: CastOutcome, vote: Vote, uow: UnitOfWork) -> None:
     if outcome.secret is not None:
-        box = uow.store(BallotBox)
-        if box.get(outcome.secret.id) is not None:
-            raise BallotExists
-        box.put(outcome.secret.id, BoxedBallot(vote_id, outcome.secret))
+        put_sealed(outcome.secret, vote, uow)
     if outcome.participation is not None:
         used = outcome.participation
         uow.store(Participations).put((used.vote_id, used.entitlement_id), used)
@@ -99,7 +91,6 @@ COMMANDS: tuple[CommandRoute, ...] = (
             (RunningVotes, lambda command: command.vote_id),
             (Electorate, _get_entitlement_key),
             (Participations, _get_entitlement_key),
-            (BallotBox, lambda command: command.ballot_id),
         ),
     ),
 )

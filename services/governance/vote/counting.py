@@ -209,7 +209,7 @@ def compute_totals(roll: Roll, counted: Tally, *, quarantined: int) -> Totals:
 def is_quorum_met(vote: Vote, roll: Roll, ballots: Sequence[Ballot], *, waiting: Total) -> bool:
     """Return whether the turnout so far meets the quorum.
 
-    `waiting` is the total of paper ballots that have been handed in but not yet entered.
+    `waiting` is the total of the ballots that are still sealed, or handed in but not yet entered.
     """
     assert vote.rule is not None, "a vote that was noticed has its rule"
     counted = tally(ballots, vote.options)
@@ -248,7 +248,7 @@ def finish_count(
     row = transition(vote.state, Step.FINISH_COUNT, build_guard_input(vote, by=by, now=now, outcome=outcome))
     assert counted is not None, "no other state has a row"
     ended_at = now if row.target is State.FAILED_QUORUM else None
-    return apply_row(vote, row, **counted._asdict(), counted_at=now, ended_at=ended_at, swept=False)
+    return apply_row(vote, row, **counted._asdict(), counted_at=now, ended_at=ended_at)
 
 
 def recount(

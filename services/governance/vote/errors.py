@@ -1,6 +1,6 @@
 """Refusals of votes and ballots: one class for each cause, with its public code. Pure."""
 
-from chassis.refusal import Conflict, Invalid, NotFound, Refusal
+from chassis.refusal import Conflict, Invalid, NotFound, Refusal, Unavailable
 
 
 class VoteExists(Conflict):
@@ -125,6 +125,12 @@ class UnknownOption(Refusal):
 
 class BallotExists(Conflict):
     """Another ballot has this id; the client has to make a new one."""
+
+
+class VoteKeyMissing(Unavailable):
+    """The vote's key is lost, or does not open its ballots. A phone keeps its ballot and sends it again."""
+
+    says = "the key to this vote's ballots is missing on the server; ask the operator to put it back"
 
 
 class InvalidSlip(Invalid):

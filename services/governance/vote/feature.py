@@ -1,9 +1,11 @@
 """Votes, from the draft to the signed bundle."""
 
 from chassis.crypto.signing import load_signing_key
+from chassis.crypto.vote_keys import load_vote_keys
 from chassis.data.engine import Database
 from chassis.features import NAMES_STAFF, AfterChanges, Every, Feature, WhenDue, impersonal, kept
 from services.governance.vote import (
+    ballot_box,
     box_handlers,
     box_queries,
     casting_handlers,
@@ -43,7 +45,7 @@ VOTES = Feature(
         Every("remind_of_counts", timers.remind_all, seconds=60.0),
         Every("pass_stalled_recalls", stalled_recalls.pass_to_district, seconds=60.0),
         AfterChanges("sign_bundles", _sign_bundles, seconds=1.0),
-        AfterChanges("sweep_ballot_boxes", timers.sweep_boxes, seconds=5.0),
+        Every("destroy_vote_keys", ballot_box.destroy_spent_keys, seconds=60.0, eager=True),
     ),
     tables=(
         kept("late_papers", "open_ballot", "polling", "roll_entry"),
@@ -57,9 +59,9 @@ VOTES = Feature(
             why="a published result must stay open to checking",
         ),
         kept("hand_in_correction", "hand_out", "vote_correction", "vote_timeline", why=NAMES_STAFF),
-        impersonal("ballot", "ballot_box", "bundle", "roll"),
+        impersonal("ballot", "ballot_box", "bundle", "clear_ballot", "roll"),
     ),
     matters=MATTERS,
-    startup_checks=(load_signing_key,),
+    startup_checks=(load_signing_key, load_vote_keys),
     todos=todos.TODOS,
 )

@@ -1,8 +1,8 @@
 """The tables of votes. Areas in 0.01 m2; times in UTC.
 
-Secret ballots are in `ballot_box` until the end of the vote, and then, shuffled, in `ballot`. Neither table
-has a time, a serial number, a weight, or anything else that leads to the voter. `on_paper` marks those that
-clerks have entered; it is null in rows that are older than the column.
+Secret ballots are sealed in `ballot_box` until the count, and then, shuffled, in `ballot`. Neither table has
+a time, a serial number or a weight. `on_paper` marks those that clerks have entered; it is null in rows that
+are older than the column. `clear_ballot` has rows only during an upgrade or a restore from 0.5.0 or earlier.
 """
 
 import sqlalchemy as sa
@@ -54,7 +54,6 @@ vote = sa.Table(
     sa.Column("published_at", _TIME),
     sa.Column("ended_at", _TIME),
     sa.Column("void_reason", sa.Text),
-    sa.Column("swept", sa.Boolean, nullable=False),
     sa.Column("places", ARRAY(sa.Text), nullable=False, server_default="{}"),
     sa.Column("automatic", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("follows_register", sa.Boolean, nullable=False, server_default="false"),
@@ -72,13 +71,11 @@ vote = sa.Table(
     sa.Column("destroyed", ARRAY(UUID)),
     # When its committee was reminded to count it.
     sa.Column("reminded_at", _TIME),
+    # When its sealed ballots were opened or destroyed, after which its key is no longer needed.
+    sa.Column("box_emptied_at", _TIME),
     sa.Column("version", sa.BigInteger, nullable=False),
     sa.Index("vote_newest", sa.text("drafted_at DESC"), sa.text("id DESC")),
-    sa.Index(
-        "vote_running",
-        "id",
-        postgresql_where=sa.text("state IN ('noticed', 'open', 'extended') OR NOT swept"),
-    ),
+    sa.Index("vote_running", "id", postgresql_where=sa.text("state IN ('noticed', 'open', 'extended')")),
     # An election has one run-off at a time; another is possible only if the first decided nothing.
     sa.Index(
         "vote_run_off",
@@ -108,22 +105,28 @@ participation = sa.Table(
 ballot_box = sa.Table(
     "ballot_box",
     metadata,
-    sa.Column("id", UUID, primary_key=True),
-    sa.Column("vote_id", UUID, nullable=False),
-    sa.Column("choice", ARRAY(sa.Text), nullable=False),
-    sa.Column("nonce", sa.Text, nullable=False),
-    sa.Column("on_paper", sa.Boolean),
+    sa.Column("vote_id", UUID, primary_key=True),
+    sa.Column("tag", sa.LargeBinary, primary_key=True),
+    sa.Column("sealed", sa.LargeBinary, nullable=False),
 )
 
 ballot = sa.Table(
     "ballot",
     metadata,
+    sa.Column("vote_id", UUID, primary_key=True),
+    sa.Column("id", UUID, primary_key=True),
+    sa.Column("choice", ARRAY(sa.Text), nullable=False),
+    sa.Column("nonce", sa.Text, nullable=False),
+    sa.Column("on_paper", sa.Boolean),
+)
+
+clear_ballot = sa.Table(
+    "clear_ballot",
+    metadata,
     sa.Column("id", UUID, primary_key=True),
     sa.Column("vote_id", UUID, nullable=False),
     sa.Column("choice", ARRAY(sa.Text), nullable=False),
     sa.Column("nonce", sa.Text, nullable=False),
-    sa.Column("on_paper", sa.Boolean),
-    sa.Index("ballot_of_vote", "vote_id"),
 )
 
 open_ballot = sa.Table(

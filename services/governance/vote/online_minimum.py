@@ -7,7 +7,8 @@ from sqlalchemy import Connection
 
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.governance.events import OnlineBallotsDestroyed
-from services.governance.vote.ballots import BallotDestructions
+from services.governance.vote.ballot_box import destroy_unopened
+from services.governance.vote.ballots import CancelledParticipations
 from services.governance.vote.box_repository import list_electors, list_voted_online
 from services.governance.vote.mandate_repository import MandateStore
 from services.governance.vote.vote import Vote
@@ -19,7 +20,8 @@ def end_online_voting(vote: Vote, uow: UnitOfWork) -> Vote:
     if not 0 < len(online) < vote.announced_minimum:
         return replace(vote, destroyed=())
     assert vote.roll_id is not None, "a vote is announced with its roll"
-    uow.store(BallotDestructions).append(vote.id)
+    destroy_unopened(vote.id, uow)
+    uow.store(CancelledParticipations).append(vote.id)
     electors = {*list_electors(uow.connection, vote.roll_id, online)}
     holders = {each.holder for each in uow.store(MandateStore).get(vote.id) or () if each.giver in electors}
     event = OnlineBallotsDestroyed(vote_id=vote.id, persons=tuple(sorted(electors | holders)), at=uow.now)

@@ -18,7 +18,8 @@ from services.governance.authority import require_account
 from services.governance.roll.repository import Electorate
 from services.governance.vote import paper, paper_repository
 from services.governance.vote.ballot import Ballot
-from services.governance.vote.ballots import BallotBox, BoxedBallot, OpenBallots, Participations
+from services.governance.vote.ballot_box import ClearBallot, PaperBallots
+from services.governance.vote.ballots import OpenBallots, Participations
 from services.governance.vote.casting import OpenBallot
 from services.governance.vote.departed import refuse_dead_entries
 from services.governance.vote.errors import UnknownVote
@@ -140,7 +141,7 @@ def _add_ballot(slip: Slip, counted: Entry, vote: Vote, uow: UnitOfWork) -> None
     """Add a settled slip to the ballots, with an id and nonce generated on the server."""
     ballot = Ballot(id=uuid4(), choice=counted.choice, nonce=token_hex(32))
     if slip.entitlement_id is None:
-        uow.store(BallotBox).put(ballot.id, BoxedBallot(vote.id, ballot, on_paper=True))
+        uow.store(PaperBallots).append(ClearBallot(vote.id, ballot, on_paper=True))
     else:
         uow.store(OpenBallots).put(
             (vote.id, slip.entitlement_id),

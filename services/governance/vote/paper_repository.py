@@ -33,11 +33,7 @@ _ENVELOPES = sa.text(
     "SELECT entitlement_id FROM participation WHERE vote_id = :vote_id AND channel <> 'online' ORDER BY 1"
 )
 _ANY = sa.text("SELECT EXISTS (SELECT 1 FROM paper_slip WHERE vote_id = :vote_id)")
-_MARKED = sa.text(
-    "SELECT count(*) FROM (SELECT vote_id, on_paper FROM ballot_box "
-    "UNION ALL SELECT vote_id, on_paper FROM ballot) AS b WHERE vote_id = :vote_id AND on_paper"
-)
-# Settled slips of a secret vote are in the ballot box, and must not be linked to their envelopes.
+_MARKED = sa.text("SELECT count(*) FROM ballot WHERE vote_id = :vote_id AND on_paper")
 _WAITING = sa.text("""
 SELECT count(*), coalesce(sum(e.area_hundredths_m2), 0)
 FROM participation p

@@ -16,13 +16,16 @@ from services.governance.live_notices import notify_pages
 from services.governance.record import Record, RecordEntry
 from services.governance.roll.repository import Rolls
 from services.governance.roll.roll import Roll
-from services.governance.vote.ballots import BallotShuffles, list_ballots
+from services.governance.vote.ballot_box import destroy_unopened
+from services.governance.vote.ballots import list_ballots
 from services.governance.vote.counting import is_quorum_met
 from services.governance.vote.errors import UnknownVote
 from services.governance.vote.lifecycle import By, State, Step
 from services.governance.vote.online_minimum import end_online_voting
 from services.governance.vote.paper_repository import sum_unentered_papers
+from services.governance.vote.reads import count_participations
 from services.governance.vote.repository import Timeline, TimelineEntry, Votes
+from services.governance.vote.tally import Total
 from services.governance.vote.vote import StepOutcome, Vote, is_extension_undecided, take_timed_step
 
 
@@ -45,12 +48,7 @@ def load_for_command(command: VoteRequest[Any] | EditDraft, uow: UnitOfWork) -> 
 def advance(vote: Vote, uow: UnitOfWork) -> Vote:
     """Take the steps of a vote whose announced times have passed."""
     while True:
-        enough = not is_extension_undecided(vote, uow.now) or is_quorum_met(
-            vote,
-            load_roll(vote, uow),
-            list_ballots(uow.connection, vote),
-            waiting=sum_unentered_papers(uow.connection, vote.id),
-        )
+        enough = not is_extension_undecided(vote, uow.now) or _has_quorum(vote, uow)
         step = take_timed_step(vote, quorum_met=enough, now=uow.now)
         if step is None:
             return vote
@@ -58,8 +56,15 @@ def advance(vote: Vote, uow: UnitOfWork) -> Vote:
             step = step._replace(vote=end_online_voting(step.vote, uow))
         vote = step.vote
         save(step, uow, by=By.SYSTEM)
-        if vote.state is State.CLOSED and vote.mode is BallotMode.SECRET:
-            uow.store(BallotShuffles).append(vote.id)
+
+
+def _has_quorum(vote: Vote, uow: UnitOfWork) -> bool:
+    """Return whether enough have taken part so far. No secret ballot is opened for that."""
+    roll, connection = load_roll(vote, uow), uow.connection
+    if vote.mode is BallotMode.SECRET:
+        return is_quorum_met(vote, roll, (), waiting=Total(heads=count_participations(connection, vote.id)))
+    waiting = sum_unentered_papers(connection, vote.id)
+    return is_quorum_met(vote, roll, list_ballots(connection, vote), waiting=waiting)
 
 
 def load_roll(vote: Vote, uow: UnitOfWork) -> Roll:
@@ -94,6 +99,8 @@ def save(step: StepOutcome, uow: UnitOfWork, *, by: str | None = None) -> VoteRe
         by=by or uow.principal.subject,
     )
     uow.store(Timeline).append(line)
+    if vote.state is State.VOIDED:
+        destroy_unopened(vote.id, uow)
     if row.emits is not None and issubclass(row.emits, VoterEvent):
         notify_voters(row.emits, vote, uow)
     notify_pages(vote.id, uow, community=vote.community, version=vote.version)

@@ -23,13 +23,8 @@ from services.governance.topic.news import notify_of_outcome
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import decide
 from services.governance.vote import counting, paper, paper_repository, results
-from services.governance.vote.ballots import (
-    BallotShuffles,
-    OpenBallots,
-    PaperRecount,
-    PaperRecounts,
-    list_ballots,
-)
+from services.governance.vote.ballot_box import open_box
+from services.governance.vote.ballots import OpenBallots, PaperRecount, PaperRecounts, list_ballots
 from services.governance.vote.box_repository import Pollings
 from services.governance.vote.boxes import reopen
 from services.governance.vote.bundle import repository
@@ -53,10 +48,7 @@ def begin_count(command: commands.BeginCount, uow: UnitOfWork) -> VoteReceipt:
 
 
 def finish_count(command: commands.FinishCount, uow: UnitOfWork) -> VoteReceipt:
-    """完成计票: finish the count.
-
-    Paper ballots entered after the vote closed are shuffled in with the other ballots. Raises: SlipsMissing.
-    """
+    """完成计票: finish the count. Raises: SlipsMissing, BoxesMissing, VoteKeyMissing."""
     return save(count_stored_ballots(load_for_command(command, uow), uow.principal, uow), uow)
 
 
@@ -76,7 +68,7 @@ def count_stored_ballots(vote: Vote, principal: Principal, uow: UnitOfWork) -> S
         raise BoxesMissing(boxes=len(polling.counted), settled=len(polling.sheets))
     paper.refuse_unfinished(**paper_repository.read_progress(uow.connection, vote.id)._asdict())
     if vote.mode is BallotMode.SECRET:
-        uow.store(BallotShuffles).append(vote.id)
+        open_box(vote.id, uow)
     _void_outdated_run_offs(step.vote, uow)
     return step
 
@@ -89,7 +81,6 @@ def _void_outdated_run_offs(vote: Vote, uow: UnitOfWork) -> None:
         return
     step = results.void_if_outdated(run_off, vote, now=uow.now)
     if step is not None:
-        uow.store(BallotShuffles).append(run_off.id)
         save(step, uow, by=By.SYSTEM)
         _void_outdated_run_offs(step.vote, uow)
 
@@ -220,11 +211,9 @@ def _decide_topic(topic_id: UUID, community: str, uow: UnitOfWork) -> None:
 
 
 def void_vote(command: commands.VoidVote, uow: UnitOfWork) -> VoteReceipt:
-    """宣告无效: void a vote. Its secret ballots are still shuffled, as after a count."""
+    """宣告无效: void a vote."""
     vote = load_for_command(command, uow)
     step = results.void(vote, command, uow.principal, now=uow.now)
-    if vote.mode is BallotMode.SECRET:
-        uow.store(BallotShuffles).append(vote.id)
     _void_outdated_run_offs(step.vote, uow)
     return save(step, uow)
 

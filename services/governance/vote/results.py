@@ -119,7 +119,7 @@ def void_if_outdated(run_off: Vote, earlier: Vote, *, now: datetime) -> StepOutc
         return None
     facts = build_guard_input(run_off, by=By.SYSTEM, now=now, is_outdated=True)
     row = transition(run_off.state, Step.VOID, facts, kind=Trigger.FACT)
-    return None if row is None else apply_row(run_off, row, void_reason=_OUTDATED, ended_at=now, swept=False)
+    return None if row is None else apply_row(run_off, row, void_reason=_OUTDATED, ended_at=now)
 
 
 def was_roll_objection_upheld_late(vote: Vote, upheld_at: datetime | None) -> bool:
@@ -139,13 +139,13 @@ def void(vote: Vote, command: commands.VoidVote, principal: Principal, *, now: d
     """
     row = check_step(vote, Step.VOID, principal, now=now)
     reason = fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
-    return apply_row(vote, row, void_reason=reason, ended_at=now, swept=False)
+    return apply_row(vote, row, void_reason=reason, ended_at=now)
 
 
 def void_for_lost_ballots(vote: Vote, *, now: datetime) -> StepOutcome | None:
     """Void a vote whose ballots were lost in a restore; None if the vote no longer needs its ballots."""
     row = transition(vote.state, Step.VOID, build_guard_input(vote, by=By.SYSTEM, now=now), kind=Trigger.FACT)
-    return None if row is None else apply_row(vote, row, void_reason=_BALLOTS_LOST, ended_at=now, swept=False)
+    return None if row is None else apply_row(vote, row, void_reason=_BALLOTS_LOST, ended_at=now)
 
 
 def object_to(

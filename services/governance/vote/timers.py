@@ -1,4 +1,4 @@
-"""The timers of votes: opening, closing, reminders to count, and clean-up after closing."""
+"""The timers of votes: opening, closing, and reminders to count."""
 
 from uuid import UUID
 
@@ -12,22 +12,6 @@ from services.governance.vote import automatic
 from services.governance.vote.persistence import load
 from services.governance.vote.repository import Votes
 
-# As long as an older transaction can still see the dead rows, even a new file keeps them. With
-# hot_standby_feedback it may run on a standby, whose sender has no database, or a replication slot.
-_UNSWEPT = text("""
-SELECT id, version FROM vote WHERE NOT swept AND NOT EXISTS (
-    SELECT FROM pg_stat_activity
-    WHERE coalesce(datname, current_database()) = current_database() AND pid <> pg_backend_pid()
-      AND greatest(age(backend_xmin), age(backend_xid)) >= age(vote.xmin))
-AND NOT EXISTS (SELECT FROM pg_replication_slots WHERE age(xmin) >= age(vote.xmin))
-ORDER BY id
-""")
-# Dead rows would still say which transaction wrote them, and so who took part in the same one.
-_SWEEP = text("VACUUM (FULL) ballot_box")
-_SWEPT = text(
-    "UPDATE vote SET swept = true FROM unnest(CAST(:ids AS uuid[]), CAST(:versions AS bigint[])) "
-    "AS seen(id, version) WHERE (vote.id, vote.version) = (seen.id, seen.version)"
-)
 # Skip a locked vote, which somebody is working on. If it stays uncounted, the next run finds it.
 _REMIND = text("""
 UPDATE vote SET reminded_at = cell_now() WHERE id IN (
@@ -66,17 +50,6 @@ def _apply_timed_steps(database: Database, vote_id: UUID) -> None:
     while goes_on:
         with database.writing(context) as uow:
             goes_on = automatic.take_next_step(load(vote_id, uow), uow)
-
-
-def sweep_boxes(database: Database) -> None:
-    """Rewrite the ballot box table, so that no deleted row of a finished vote remains on disk."""
-    with database.engine.connect() as opened:
-        connection = opened.execution_options(isolation_level="AUTOCOMMIT")
-        seen = connection.execute(_UNSWEPT).all()
-        if seen:
-            connection.execute(_SWEEP)
-            ids, versions = [row.id for row in seen], [row.version for row in seen]
-            connection.execute(_SWEPT, {"ids": ids, "versions": versions})
 
 
 def remind_all(database: Database) -> None:

@@ -80,8 +80,7 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     """One question put to one roll. Its texts never leave this database.
 
     `withdrawn` holds the codes of candidates who withdrew but are still on the ballot. `rolls` counts
-    requests for the roll, and `readings` counts the times that the paper ballots were entered. `swept` means
-    that the ballot box's file holds no trace of this vote.
+    requests for the roll, and `readings` counts the times that the paper ballots were entered.
 
     A round of a committee's election is led by the members in `presiding`. The round's `slate` has the
     candidates with their posts, and after the count the write-ins too. `representatives` are the round's
@@ -131,7 +130,6 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     published_at: datetime | None = None
     ended_at: datetime | None = None
     void_reason: str | None = None
-    swept: bool = True
     places: tuple[str, ...] = ()
     automatic: bool = False
     follows_register: bool = True  # A vote keeps the rule that it began under (ADR 0103).
@@ -520,12 +518,6 @@ def take_timed_step(vote: Vote, *, quorum_met: bool, now: datetime) -> StepOutco
     for step in _TIMED:
         row = transition(vote.state, step, facts, kind=Trigger.TIMER)
         if row is not None:
-            return apply_row(vote, row, **_build_timed_changes(vote, row.target))
+            closes_at = vote.extended_until if row.target is State.EXTENDED else vote.closes_at
+            return apply_row(vote, row, closes_at=closes_at)
     return None
-
-
-def _build_timed_changes(vote: Vote, target: State) -> dict[str, object]:
-    """Return the field changes for a timed step into the state `target`."""
-    if target is State.EXTENDED:
-        return {"closes_at": vote.extended_until}
-    return {"swept": False} if target is State.CLOSED else {}

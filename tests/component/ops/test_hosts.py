@@ -67,13 +67,16 @@ def test_both_hosts_are_the_cell_that_was_shared(single: Cell, storage: Path) ->
             cell.file,
             DepartmentList(cell).codes(),
             (cell.media / "photo").read_text(),
+            (cell.vote_keys / "vote").read_text(),
         )
 
+    (single.ensure_vote_keys() / "vote").write_text("key")
     before = state(single)
     assert [state(each) for each in shared_pair(single, storage)] == [before, before]
     # A copy would escape erasure and the destruction of keys.
     assert not (single.folder / "media/photo").exists()
     assert not (single.folder / "period-keys.json").exists()
+    assert not (single.folder / "vote-keys/vote").exists()
 
 
 def test_a_password_that_one_host_revokes_is_not_brought_back_by_the_other(pair: Pair) -> None:

@@ -13,12 +13,13 @@ from qiaotou_verifier.bundle import read
 from qiaotou_verifier.votes import Asked, Kept, State, verify_vote
 
 from ops.cell import DATABASES, PROCESSES
+from ops.servers.postgres import PostgresServer
 from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.support import clock
-from tests.support.traces import Trace, any_in, files_of, files_with, tables_with
+from tests.support.traces import Trace, any_in, files_of, files_with, read_files, tables_with
 
 pytestmark = pytest.mark.slow
 
@@ -95,6 +96,11 @@ def test_a_secret_ballot_is_counted_and_found_nowhere_but_among_the_ballots(
     vote = opened(district, committee)
     given = [cast(who, vote, ("yes", "no")[number % 2]) for number, who in enumerate(voters)]
     ballots = [each.trace for each in given]
+    # Every table of every service, and every file: logs, the broker's, and the write-ahead log.
+    for name in DATABASES:
+        assert tables_with(district.database(name), ballots) == set(), name
+    assert files_with(district.cell.folder, ballots) == []
+    assert not any_in(read_files(PostgresServer(district.cell).data / "pg_wal"), ballots)
     clock.advance(district, timedelta(days=1))
     state_when(committee, vote, "closed")
     made(committee, f"{vote}/count", {})
@@ -115,12 +121,7 @@ def test_a_secret_ballot_is_counted_and_found_nowhere_but_among_the_ballots(
     assert not any(each.entitlement_id in str(read(path).ballots) for each in given)
 
     governance = district.database("governance")
-    swept = "SELECT swept FROM vote WHERE id = %s"
     with psycopg.connect(governance, autocommit=True) as connection:
-        vote_id = vote.rpartition("/")[2]
-        eventually(
-            lambda: connection.execute(swept, (vote_id,)).fetchone(), lambda row: row == (True,), WAIT_S
-        )
         joined = "SELECT count(*) FROM participation p JOIN ballot b ON b.xmin::text = p.xmin::text"
         assert connection.execute(joined).fetchone() == (0,)
     assert tables_with(governance, ballots) == {"ballot", "bundle_part"}
@@ -129,6 +130,5 @@ def test_a_secret_ballot_is_counted_and_found_nowhere_but_among_the_ballots(
     for process in PROCESSES:
         said = http_client.get(district.metrics(process)).content
         assert not any_in(said, ballots), process
-    # Logs, the broker's files, what PostgreSQL has written; its write-ahead log: docs/user/ballot-secrecy.md.
     own = files_of(governance, "ballot", "bundle_part")
     assert files_with(district.cell.folder, ballots, but=own) == []

@@ -61,6 +61,7 @@ def test_a_process_gets_its_own_secrets_alone(process: str) -> None:
     assert not {"DATABASE_URL", "AMQP_URI", "POSTGRES_PASSWORD"} & service["environment"].keys()
     mounted = dict(volume.split(":")[:2] for volume in service["volumes"])
     assert mounted.pop(process) == f"/settings/{process}"
+    assert (mounted.pop("vote-keys", None) == "/cell/vote-keys") is (process == "governance")
     assert mounted.keys() <= {"run", "media", "log"}
     assert f"{process}:/settings/{process}" in COMPOSE["services"][RUN_ONCE]["volumes"]
 

@@ -70,6 +70,8 @@ def test_few_ballots_are_destroyed_and_their_voters_and_proxies_are_told_once(vo
     vote = electing.seen(voted, FIRST)
     assert (vote.state, vote.participated, vote.destroyed_ballots) == ("open", 0, 3)
     assert rows(voted, "SELECT count(*) FROM ballot_box") == [(0,)]
+    # From then on a backup destroys the key, with which earlier backups could be opened.
+    assert rows(voted, "SELECT count(box_emptied_at) FROM vote") == [(1,)]
     (own,) = queries.list_entitlements(voted, elector(5), ListEntitlements(vote_id=FIRST)).items
     assert not own.participated
     assert [each.listed for each in election.boxes_of(voted).items] == [50, 38, 12]

@@ -226,10 +226,10 @@ def test_nothing_leads_from_a_slip_to_an_envelope(database: Database) -> None:
     for number in range(1, 11):
         both(database, number, "yes" if number % 3 else "no")
     joined = "SELECT count(*) FROM participation p JOIN {} t ON t.xmin::text = p.xmin::text"
-    for table in ("paper_slip", "ballot_box"):
+    for table in ("paper_slip", "ballot"):
         assert rows(database, joined.format(table)) == [(0,)]
     slips = str(rows(database, "SELECT * FROM paper_slip"))
-    box = str(rows(database, "SELECT * FROM ballot_box"))
+    box = str(rows(database, "SELECT * FROM ballot"))
     for number in range(12):
         for text in (slips, box):
             assert str(entitlement(number)) not in text

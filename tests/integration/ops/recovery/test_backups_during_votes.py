@@ -1,60 +1,72 @@
-"""Backups that are made during a secret vote hold none of its ballots, and restore it whole or void."""
+"""No copy of the database shows a running vote's ballots, and a restore continues the vote or voids it."""
 
 import shutil
 import stat
+import subprocess
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
-from datetime import timedelta
 from pathlib import Path
 from typing import NamedTuple
+from uuid import UUID
 
 import msgspec
-import psycopg
 import pytest
 from click.testing import CliRunner
+from cryptography.exceptions import InvalidTag
 
+from chassis.crypto.vote_keys import VoteKeys
 from chassis.data.engine import Database
 from contracts.governance.events import VoteVoided
+from gateway.media.storage import list_files_below
 from ops.cell import DATABASES, Cell
-from ops.commands.recovery import backup, restore
-from ops.recovery import ballot_file, manifest
-from ops.recovery.backup import Backup
+from ops.cli import main
+from ops.errors import OperatorError
+from ops.offsite import target, upload
+from ops.offsite.setup import set_up
+from ops.offsite.target import BALLOTS, VOTE_KEYS, Target
+from ops.recovery import cluster
+from ops.runtime import period_keys
+from ops.servers import debian
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
-from services.governance.vote import timers
+from services.governance.vote.sealing import unseal
 from tests.integration.ops.recovery.test_recovery import QUIET, databases_of
 from tests.support import voting
+from tests.support.cells import own_cell
 from tests.support.messages import rows
 from tests.support.patience import patient_database
-from tests.support.servers import remove, temporary_cell
-from tests.support.traces import Trace, any_in
+from tests.support.traces import Trace, any_in, read_files
+from tests.support.vote_keys import VARIABLE
 from tests.unit.governance.a_vote import VOTE, a_ballot, elector
 
 pytestmark = pytest.mark.extended
 
 CAST = [a_ballot(number, "yes" if number % 3 else "no") for number in range(10)]
-TRACES = [
-    Trace({"ballot_id": str(each.ballot_id), "choice": list(each.choice), "nonce": each.nonce})
-    for each in CAST
-]
-FIRST, SECOND = 6, 7
+TRACES = [Trace.of(each) for each in CAST]
+EARLY = 7
 
 
-class Series(NamedTuple):
-    """A folder with the backups `first` and `second` of a running vote, and `third` from after its end.
+class History(NamedTuple):
+    """What was taken from a cell `during` a vote, and `after` its count.
 
-    `keys` is the file of keys as it is at the end; `keys_then` is a copy with the ballots of `second`.
+    `folder` has the key place `keys`, its copy `keys-then` from during the vote, and the full copies `single`
+    and `series/*` from then, with their keys in `single-keys` and `series-keys-then`. `holders` says whether
+    the cell and the key place had the vote's key at each moment.
     """
 
+    cell: Cell
     folder: Path
-    keys: Path
-    keys_then: Path
-    said: str
+    key: bytes
+    sealed: list[bytes]
+    during: dict[str, bytes]
+    after: dict[str, bytes]
+    holders: dict[str, tuple[bool, bool]]
+    said: dict[str, str]
 
 
-def run(command: object, cell: Cell, *arguments: object) -> str:
+def run(cell: Cell, *arguments: object) -> str:
     """Return a command's output on one line."""
-    ran = CliRunner().invoke(command, ["--cell", str(cell.folder), *map(str, arguments)])  # type: ignore[arg-type]
+    ran = CliRunner().invoke(main, [*map(str, arguments), "--cell", str(cell.folder)])
     assert ran.exit_code == 0, (ran.output, ran.exception)
     return " ".join(ran.output.split())
 
@@ -64,123 +76,180 @@ def cast(database: Database, numbers: range) -> None:
         assert voting.ask(database, CAST[number], by=elector(number))[0]["standing"] == "counted"
 
 
-def leave_traces(cell: Cell, database: Database) -> None:
-    """Put ballots into the planner's statistics, as earlier versions did, and into a file of no table."""
-    with database.engine.begin() as connection:
-        connection.exec_driver_sql("ALTER TABLE ballot_box ALTER COLUMN nonce SET STATISTICS -1")
-        connection.exec_driver_sql("ANALYZE ballot_box")
-    assert any_in(str(rows(database, "SELECT histogram_bounds::text FROM pg_stats")).encode(), TRACES)
+@contextmanager
+def governance_of(cell: Cell) -> Iterator[Database]:
+    url = Servers(cell).databases.url("governance")
+    with (
+        pytest.MonkeyPatch.context() as patch,
+        closing(patient_database(url, source="governance")) as database,
+    ):
+        patch.setenv(VARIABLE, str(cell.ensure_vote_keys()))
+        yield database
+
+
+def take_copies(cell: Cell) -> dict[str, bytes]:
+    """Return a dump, the write-ahead log, and the newest backup as restic decrypts it."""
     server = PostgresServer(cell)
-    with psycopg.connect(server.url, autocommit=True) as connection:
-        connection.execute("CHECKPOINT")
-    box = server.data / rows(database, "SELECT pg_relation_filepath('ballot_box')")[0][0]
-    orphan = Path(shutil.copy(box, box.with_name("4000000000")))
-    shutil.chown(orphan, box.owner())
-    assert any_in(orphan.read_bytes(), TRACES)
+    dump = [server.tool("pg_dump"), Servers(cell).databases.url("governance")]
+    with target.connect(target.load(cell)) as connection:
+        repository = connection.open_repository()
+        repository.download(repository.list_snapshots()[-1], connection.folder / "backup")
+        return {
+            "dump": subprocess.run(dump, capture_output=True, check=True).stdout,
+            "wal": read_files(server.data / "pg_wal"),
+            "repository": read_files(connection.folder / "backup"),
+        }
+
+
+def fail(*_: object, **__: object) -> None:
+    raise OperatorError("The repository is away.")
 
 
 @pytest.fixture(scope="module")
-def series() -> Iterator[Series]:
-    """The vote opens while `first` is being copied; one more person has voted in `second`."""
-    folder, cell = temporary_cell("voting")
-    keys, then = folder / "keys.json", folder / "then" / "keys.json"
-    with databases_of(cell) as servers, governance_of(servers) as database:
+def history(tmp_path_factory: pytest.TempPathFactory) -> Iterator[History]:
+    debian.install_restic()
+    folder, holders, said = tmp_path_factory.mktemp("places"), {}, {}
+
+    def note(moment: str) -> None:
+        holders[moment] = (VoteKeys(cell.vote_keys).list_votes() == [VOTE], (place / VOTE_KEYS).exists())
+
+    with own_cell("voting") as cell, databases_of(cell) as servers:
         servers.databases.create()
         for service in DATABASES:
             servers.databases.migrate(service)
-        copy = Backup._run_base_backup
-
-        def copy_as_a_vote_opens(self: Backup, into: Path) -> None:
+        period_keys.ensure_file(cell)
+        with servers.databases.connect() as connection:
+            # It keeps the whole log, as an archive would.
+            connection.execute("SELECT pg_create_physical_replication_slot('archive', true)")
+        place = folder / "keys"
+        set_up(cell, Target(repository=str(folder / "repository"), keys=str(place)))
+        (place / BALLOTS).write_text("left by 0.5.0")
+        with governance_of(cell) as database, pytest.MonkeyPatch.context() as patch:
             voting.open_vote(database)
-            cast(database, range(FIRST))
-            copy(self, into)
+            copy = cluster.copy
+            patch.setattr(cluster, "copy", lambda *a, **k: (cast(database, range(EARLY)), copy(*a, **k)))
+            upload.back_up(cell, QUIET)
+            patch.undo()
+            note("first ballots arrive during a backup")
+            key = VoteKeys(cell.vote_keys).read(VOTE) or b""
+            sealed = [bytes(each) for (each,) in rows(database, "SELECT sealed FROM ballot_box")]
+            VoteKeys(cell.vote_keys).destroy(VOTE)
+            upload.back_up(cell, QUIET)
+            note("backup after the cell has lost the key")
+            during = take_copies(cell)
+            said["check"] = run(cell, "offsite", "check")
+            for name in ("single-keys", "series-keys"):
+                (folder / name).mkdir()
+            said["single"] = run(
+                cell, "backup", folder / "single", "--keys", folder / "single-keys/keys.json"
+            )
+            series = ("backup", "--into", folder / "series", "--keys", folder / "series-keys/keys.json")
+            said["series"] = run(cell, *series)
+            for name in ("keys", "series-keys", "repository"):
+                shutil.copytree(folder / name, folder / f"{name}-then")
 
-        with pytest.MonkeyPatch.context() as patched:
-            patched.setattr(Backup, "_run_base_backup", copy_as_a_vote_opens)
-            Backup(cell, QUIET).make(folder / "first", keys)
-        cast(database, range(FIRST, SECOND))
-        leave_traces(cell, database)
-        said = run(backup, cell, folder / "second", "--keys", keys)
-        then.parent.mkdir()
-        for each in (keys, ballot_file.get_path(keys)):
-            shutil.copy(each, then.parent)
-        voting.pass_time(database, timedelta(days=2))
-        timers.run_all(database)
-        Backup(cell, QUIET).make(folder / "third", keys)
-    yield Series(folder, keys, then, said)
-    remove(folder)
+            cast(database, range(EARLY, len(CAST)))
+            patch.setattr(cluster, "copy", lambda *a, **k: (copy(*a, **k), voting.count(database)))
+            upload.back_up(cell, QUIET)
+            patch.undo()
+            note("count just after the copy")
+            patch.setattr(upload, "_send", fail)
+            with pytest.raises(OperatorError):
+                upload.back_up(cell, QUIET)
+            patch.undo()
+            note("failed backup")
+            upload.back_up(cell, QUIET)
+            note("backup of the count")
+            run(cell, "backup", folder / "later", "--keys", folder / "series-keys/keys.json")
+            yield History(cell, folder, key, sealed, during, take_copies(cell), holders, said)
 
 
-def governance_of(servers: Servers) -> closing[Database]:
-    return closing(patient_database(servers.databases.url("governance"), source="governance"))
+@pytest.mark.parametrize("name", ["dump", "wal", "repository"])
+def test_a_copy_made_during_a_vote_has_no_choice_id_nonce_receipt_or_key(history: History, name: str) -> None:
+    during, after = history.during[name], history.after[name]
+    # The ballots are in it, and the same search finds them once they have been opened.
+    assert any(each in during or each.hex().encode() in during for each in history.sealed)
+    assert all(each.stands_in(after) and each.has_choice_in(after) for each in TRACES)
+    assert not any(each.stands_in(during) or each.has_choice_in(during) for each in TRACES)
+    assert not has_key(during + after, history.key)
+
+
+def has_key(content: bytes, key: bytes) -> bool:
+    return any(each in content for each in (key, key.hex().encode(), msgspec.json.encode(key)[1:-1]))
+
+
+def test_the_keys_from_after_the_count_open_no_ballot(history: History) -> None:
+    ballots = {unseal(each, VOTE, history.key).id for each in history.sealed}
+    assert ballots == {each.ballot_id for each in CAST[:EARLY]}
+    for name in ("keys-then", "series-keys-then"):
+        assert has_key(read_files(history.folder / name), history.key)
+    places = [history.folder / name for name in ("keys", "series-keys", "single-keys", "single", "series")]
+    assert [each for each in (*places, history.cell.folder) if has_key(read_files(each), history.key)] == []
+    for secret in history.cell.secrets().values():
+        with pytest.raises(InvalidTag):
+            unseal(history.sealed[0], VOTE, (secret.encode() * 64)[:64])
+    assert not any_in(read_files(history.folder / "keys-then"), TRACES)
+
+
+def test_a_key_lasts_until_a_backup_holds_the_count(history: History) -> None:
+    assert history.holders == {
+        "first ballots arrive during a backup": (True, True),
+        "backup after the cell has lost the key": (True, True),
+        "count just after the copy": (True, True),
+        "failed backup": (True, True),
+        "backup of the count": (False, False),
+    }
+    assert not (history.folder / "keys-then" / BALLOTS).exists()
+    assert f"secret votes: {EARLY}." in history.said["check"]
+
+
+def test_a_single_copy_exports_no_key_and_says_so(history: History) -> None:
+    assert [each.name for each in list_files_below(history.folder / "single-keys")] == ["keys.json"]
+    assert "makes the secret votes void" in history.said["single"]
+    assert "void" not in history.said["series"]
+    assert stat.S_IMODE((history.folder / "series-keys-then" / VOTE_KEYS).stat().st_mode) == 0o600
 
 
 @contextmanager
-def restored(out: Path, keys: Path) -> Iterator[tuple[Database, str]]:
-    """Yield governance's database in a cell restored from this backup, and what the command said."""
-    folder, cell = temporary_cell("restored")
-    try:
-        said = run(restore, cell, out, "--keys", keys)
-        with databases_of(cell) as servers, governance_of(servers) as database:
-            yield database, said
-    finally:
-        remove(folder)
+def restored(*arguments: object, held: bytes | None = None) -> Iterator[tuple[Database, str, list[UUID]]]:
+    """Yield governance's database after a restore, what the command said, and the votes that have a key."""
+    with own_cell("restored") as cell:
+        if held:
+            VoteKeys(cell.ensure_vote_keys()).add(VOTE, held)
+        said = run(cell, *arguments)
+        with databases_of(cell), governance_of(cell) as database:
+            yield database, said, VoteKeys(cell.vote_keys).list_votes()
 
 
-@pytest.mark.parametrize("name", ["first", "second"])
-def test_no_byte_of_a_backup_made_during_a_secret_vote_is_of_a_ballot(series: Series, name: str) -> None:
-    files = [path for path in (series.folder / name).rglob("*") if path.is_file()]
-    contents = {path.name: path.read_bytes() for path in (*files, series.keys_then)}
-    # What is stored in the database can be found in this way.
-    assert VOTE.bytes in contents["base.tar"]
-    assert [file for file, content in contents.items() if any_in(content, TRACES[:SECOND])] == []
+def list_arguments(folder: Path, how: str) -> tuple[object, ...]:
+    offsite = ("offsite", "restore", "--repository", folder / "repository-then", "--keys")
+    single = ("restore", folder / "single", "--keys", folder / "single-keys/keys.json")
+    return {
+        "new machine": (*offsite, folder / "keys-then"),
+        "after the count": (*offsite, folder / "keys"),
+        "trial": (*offsite, folder / "keys-then", "--trial"),
+        "series": ("restore", min(folder.glob("series/*")), "--keys", folder / "series-keys-then/keys.json"),
+        "same machine": (*single, "--replace", "--yes"),
+    }[how]
 
 
-def test_an_ordinary_backup_restores_no_ballot_to_link_and_voids_the_vote(series: Series) -> None:
-    """The file of ballots beside these keys is that of the next backup."""
-    with restored(series.folder / "first", series.keys_then) as (database, said):
-        assert rows(database, "SELECT count(*) FROM participation") == [(FIRST,)]
-        assert rows(database, "SELECT id FROM ballot_box UNION ALL SELECT id FROM ballot") == []
-        vote = voting.view(database)
-        assert (vote.state, vote.totals) == ("voided", None)
-        assert "从备份恢复" in str(vote.void_reason)
-        assert (VoteVoided.type,) in rows(database, "SELECT type FROM outbox WHERE sent_at IS NULL")
-    assert f"The secret vote {VOTE} of c01 is void" in said
-
-
-def test_with_its_file_of_ballots_the_vote_goes_on_and_is_counted_whole(series: Series) -> None:
-    with restored(series.folder / "second", series.keys_then) as (database, said):
-        linked = "SELECT count(*) FROM participation p JOIN ballot_box b ON b.xmin::text = p.xmin::text"
-        assert rows(database, linked) == [(0,)]
-        in_order = [row[0] for row in rows(database, "SELECT id FROM ballot_box ORDER BY ctid")]
-        assert in_order == sorted(each.ballot_id for each in CAST[:SECOND])
-        cast(database, range(SECOND, len(CAST)))
+@pytest.mark.parametrize("how", ["new machine", "series", "same machine"])
+def test_with_its_key_the_vote_goes_on_and_is_counted_whole(history: History, how: str) -> None:
+    held = history.key if how == "same machine" else None
+    with restored(*list_arguments(history.folder, how), held=held) as (database, said, _):
+        cast(database, range(EARLY, len(CAST)))
         voting.count(database)
-        assert rows(database, "SELECT totals -> 'options' FROM vote") == [
-            ({"yes": 6, "no": 4, "abstain": 0},)
-        ]
+        totals = rows(database, "SELECT totals -> 'options' FROM vote")
+    assert totals == [({"yes": 6, "no": 4, "abstain": 0},)]
     assert f"The vote {VOTE} of c01 was running" in said
 
 
-def test_the_file_of_ballots_is_private_and_ends_with_the_vote(series: Series) -> None:
-    assert "Keep no copy of it" in series.said
-    assert stat.S_IMODE(ballot_file.get_path(series.keys_then).stat().st_mode) == 0o600
-    assert not ballot_file.get_path(series.keys).exists()
-    assert manifest.read(series.folder / "third").ballots_apart is msgspec.UNSET
-    assert list(series.folder.rglob("postgres-copy")) == []
-    said = run(
-        backup, Cell(series.folder / "voting"), series.folder / "second", "--verify", "--keys", series.keys
-    )
-    assert "makes the secret votes void" in said
-
-
-@pytest.mark.parametrize(("old", "new"), [(b'"no"', b'"yes"'), (b"]", b""), (b'"seal":"', b'"seal":"\xff')])
-def test_a_file_of_ballots_that_was_changed_is_not_used(
-    series: Series, tmp_path: Path, old: bytes, new: bytes
-) -> None:
-    found = manifest.read(series.folder / "second")
-    keys = shutil.copytree(series.keys_then.parent, tmp_path / "keys") / series.keys_then.name
-    assert len(ballot_file.read(keys, found)) == found.ballots_apart == SECOND
-    path = ballot_file.get_path(keys)
-    path.write_bytes(path.read_bytes().replace(old, new, 1))
-    assert ballot_file.read(keys, found) == []
+@pytest.mark.parametrize("how", ["after the count", "trial"])
+def test_without_its_key_the_vote_is_void_on_record(history: History, how: str) -> None:
+    with restored(*list_arguments(history.folder, how)) as (database, said, keys):
+        assert rows(database, "SELECT count(*) FROM participation") == [(EARLY,)]
+        vote = voting.view(database)
+        assert (vote.state, vote.totals, keys) == ("voided", None, [])
+        assert "从备份恢复" in str(vote.void_reason)
+        assert (VoteVoided.type,) in rows(database, "SELECT type FROM outbox WHERE sent_at IS NULL")
+    assert f"The secret vote {VOTE} of c01 is void" in said

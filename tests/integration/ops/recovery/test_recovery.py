@@ -324,7 +324,7 @@ def test_keys_that_cannot_be_written_are_refused_before_anything_is_copied(
     made: Made, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Seen failing: with the keys looked at where they are written, at the end."""
-    monkeypatch.setattr(Backup, "_run_base_backup", lambda *_: pytest.fail("it was copied"))
+    monkeypatch.setattr(Backup, "_copy_cluster", lambda *_: pytest.fail("it was copied"))
     other = tmp_path / "other"
     other.write_bytes(msgspec.json.encode(msgspec.structs.replace(keys.read(made.keys), secrets={})))
     with pytest.raises(OperatorError, match="other keys"):

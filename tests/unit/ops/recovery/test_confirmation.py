@@ -30,7 +30,7 @@ def test_only_a_yes_deletes(
     found = SimpleNamespace(began_at=datetime(2027, 3, 2, 6, 30, tzinfo=UTC))
     monkeypatch.setattr(recovery.cell_restore, "check_backup", lambda *_: (found, None))
     monkeypatch.setattr(recovery.nameless, "warn", lambda *_: None)
-    monkeypatch.setattr(recovery, "_show_ballots", lambda *_: None)
+    monkeypatch.setattr(recovery, "_warn_of_void_votes", lambda *_: None)
     monkeypatch.setattr(recovery, "_is_own_backup", lambda *_: False)
     monkeypatch.setattr(recovery, "delete_data", delete)
     said = restore(tmp_path, answer).output

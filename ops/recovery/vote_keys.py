@@ -1,0 +1,79 @@
+"""The keys of secret votes in backups and restores (ADR 0108).
+
+Their only copy is one file in the key place, beside the cell's other keys. It has no history.
+"""
+
+from collections.abc import Collection
+from pathlib import Path
+from uuid import UUID
+
+import msgspec
+
+from chassis.crypto.vote_keys import VoteKeys
+from ops.cell import Cell
+from ops.errors import OperatorError
+from ops.owner import give_to_folder_owner
+from ops.recovery import archive, ballot_file
+from ops.recovery.manifest import Manifest
+
+
+def get_path(keys_file: Path) -> Path:
+    """Return the path of the copy that goes with a file of keys."""
+    keys_file = keys_file.resolve()
+    return keys_file.with_name(f"{keys_file.name}.votes")
+
+
+def update_copy(cell: Cell, keys_file: Path, *, needed: Collection[UUID]) -> bool:
+    """Make the copy equal to the cell's keys, or delete it if there are none; return whether it has changed.
+
+    Keys that the cell has lost are first put back from the copy, if their votes are among the `needed`.
+    Raises: OperatorError, OSError.
+    """
+    path, known, folder = get_path(keys_file), _read(keys_file), VoteKeys(cell.vote_keys)
+    _add(cell, {each: known[each] for each in needed if each in known})
+    held = {each: key for each in folder.list_votes() if (key := folder.read(each))}
+    if held == known:
+        return False
+    new = path.with_name(f".{path.name}.new")
+    new.unlink(missing_ok=True)
+    if held:
+        archive.write(new, msgspec.json.encode(held))
+        new.replace(path)
+    else:
+        path.unlink()
+    archive.sync_folder(path.parent)
+    return True
+
+
+def install(cell: Cell, keys_file: Path) -> None:
+    """Give a cell the keys of the copy, if there is one, beside those that it has. Raises: OperatorError."""
+    _add(cell, _read(keys_file))
+
+
+def lacks_ballots(backup: Manifest, keys_file: Path, cell: Cell | None = None) -> bool:
+    """Return whether a restore with these keys, and those of `cell`, would void a secret vote.
+
+    Raises: OperatorError.
+    """
+    if backup.ballots_apart:
+        return not ballot_file.read(keys_file, backup)
+    held = [] if cell is None else VoteKeys(cell.vote_keys).list_votes()
+    return not {*(backup.sealed_votes or ())} <= {*_read(keys_file), *held}
+
+
+def _add(cell: Cell, keys: dict[UUID, bytes]) -> None:
+    for vote_id, key in keys.items():
+        folder = VoteKeys(cell.ensure_vote_keys())
+        folder.add(vote_id, key)
+        give_to_folder_owner(folder.get_path(vote_id))
+
+
+def _read(keys_file: Path) -> dict[UUID, bytes]:
+    path = get_path(keys_file)
+    try:
+        return msgspec.json.decode(path.read_bytes(), type=dict[UUID, bytes])
+    except FileNotFoundError, UnicodeError, msgspec.MsgspecError:
+        # A damaged copy must stop neither the backup that replaces it, nor the restore of everything else.
+        return {}
+    except OSError as error:
+        raise OperatorError(f"{path} cannot be read: {error.strerror}.") from error
