@@ -25,6 +25,7 @@ from services.intake.case.lifecycle.time_limits import Wait
 from services.intake.case.model import tables
 from services.intake.case.model.case import Case
 from services.intake.case.model.expressions import IS_OPEN, IS_PUBLIC
+from services.intake.case.queries.own_reports import find_joined_in_secret
 from services.intake.case.steps import urging
 from services.intake.case.steps.publicity import PUBLIC_STATES, is_public, is_public_matter
 from services.intake.case.store import reads
@@ -87,6 +88,8 @@ def get_following(database: Database, principal: Principal, query: GetMatterFoll
         case, now = _load_public_case(connection, query.case_id), cell_now(connection)
         wait = WaitStore.find(connection, [case.case_id]).get(case.case_id)
         own = connection.execute(_OWN_ENTRY, {"case_id": case.case_id, "account_id": account}).one_or_none()
+        if own is not None and case.case_id in find_joined_in_secret(connection, principal):
+            own = None
     mine = case.is_reported_by(account)
     follows = mine or own is not None
     return MatterFollowing(

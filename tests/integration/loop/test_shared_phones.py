@@ -3,11 +3,12 @@
 import json
 from datetime import UTC, datetime
 from itertools import count
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 import sqlalchemy as sa
 
+from chassis.context import Context
 from demo.http_client import RefusedError
 from demo.life.setting import get_home_code
 from gateway.app import create_app
@@ -16,11 +17,15 @@ from gateway.auth import sessions
 from gateway.auth.limits import limiter
 from gateway.policy import POLICY
 from gateway.settings import GatewaySettings
+from services.intake.case.store.repository import CaseStore
+from services.intake.case.timers import enforce_limit
 from services.registry.accounts.codes import queries as codes
 from services.registry.accounts.codes.sink import Sink
 from services.registry.demo import CLERK, HOME_GRID
 from tests.integration.loop.inline_cell import InlineClient
 from tests.integration.loop.test_stopped_writes import API, DISPATCHER, Desk
+from tests.integration.loop.test_todos import report
+from tests.integration.loop.todo_lists import HOTLINE, change
 from tests.support.messages import rows
 from tests.support.migrations import run_again
 
@@ -63,8 +68,10 @@ class Couple:
         start, self._phone = f"14030319710302{number:02}2", f"120700000{number:02}"
         check = "10X98765432"[sum(int(digit) * 2 ** (17 - n) for n, digit in enumerate(start)) % 11]
         self._id_number = start + check
-        self.husband = self._register(name=f"白守{'义仁礼智信忠孝廉耻勇'[number]}")
-        self.wife = self._register(name=f"安润{'莲梅兰菊荷桃杏梨桂芝'[number]}", id_number=self._id_number)
+        self.husband = self._register(name=f"白守{'义仁礼智信忠孝廉耻勇和平安康'[number]}")
+        self.wife = self._register(
+            name=f"安润{'莲梅兰菊荷桃杏梨桂芝芳英秀玉'[number]}", id_number=self._id_number
+        )
 
     def _register(self, **person):
         home = {"household": get_home_code("5-401"), "relation": "other", "since": "2020-01-01"}
@@ -129,8 +136,7 @@ def test_every_route_answers_him_for_her_private_matter_as_for_an_unknown_case(c
     headers = {"Authorization": f"Bearer {couple.sign_in().token}", "Idempotency-Key": str(uuid4())}
     differing = []
     for method, route in POLICY:
-        # Any neighbour who had the id could try to support the case.
-        if "<uuid:case_id>" in route and route.count("<") == 1 and not route.endswith("/support"):
+        if "<uuid:case_id>" in route and route.count("<") == 1:
             hidden, unknown = (
                 browser.open(route.replace("<uuid:case_id>", each), method=method, headers=headers)
                 for each in (secret, str(uuid4()))
@@ -140,6 +146,19 @@ def test_every_route_answers_him_for_her_private_matter_as_for_an_unknown_case(c
             assert secret not in hidden.text.replace(hidden.request.path, ""), (method, route)
     assert differing == []
     assert couple.desk.get(DISPATCHER, f"/cases/{secret}")["state"] == "reported"
+
+
+def test_the_case_into_which_her_private_report_is_merged_is_kept_from_him_too(couple):
+    hers, his = couple.sign_in(), couple.sign_in()
+    main = report(couple.desk, "南门的路灯不亮了。", HOTLINE).removeprefix("/cases/")
+    couple.desk.post(DISPATCHER, f"/cases/{main}/classification", {"category": "0202"})
+    secret = hers.report()
+    couple.desk.post(DISPATCHER, f"/cases/{secret}/merge", {"master": main})
+    assert hers.get(f"/cases/{main}")["case_id"] == main
+    for path in ("/cases", "/cases?mine=true", "/messages", "/me/data"):
+        assert [each for each in (secret, main) if each in json.dumps(his.get(path))] == [], path
+    assert {refusal(his.get, f"/cases/{each}") for each in (secret, main)} == {"not_found"}
+    assert [each.get(f"/nearby/{main}/following")["follows"] for each in (hers, his)] == [True, False]
 
 
 def test_its_own_code_opens_one_matter_until_she_is_signed_out_everywhere(couple):
@@ -185,6 +204,7 @@ def test_the_centre_rings_her_about_a_question_and_her_data_do_not_show_it(coupl
     assert couple.desk.get(DISPATCHER, f"/cases/{secret}")["shared_phone"]
     assert "shared_phone" not in couple.desk.get(CLERK, f"/cases/{secret}")
     assert couple.desk.post(DISPATCHER, f"/cases/{secret}/question/contact", {})["phone"].startswith("1207")
+    assert refusal(couple.desk.post, CLERK, f"/cases/{secret}/question/contact", {}) == "forbidden"
     assert not couple.sign_in().get("/me/data")["record"].get("seen_by")
 
 
@@ -202,6 +222,18 @@ def test_a_session_of_an_earlier_release_is_limited_too(couple, monkeypatch):
     assert his.listed() == {secret}
     run_again(database, "gateway.migrations.versions.0024_sessions_of_shared_phones")
     assert his.listed() == set()
+
+
+def test_a_question_on_a_private_matter_of_an_earlier_release_does_not_lapse(couple, cell):
+    secret, intake = couple.sign_in().report(), cell.databases["intake"]
+    couple.desk.post(DISPATCHER, f"/cases/{secret}/question", {"question": "请问什么时候方便?"})
+    change(couple.desk, "intake", "UPDATE cases SET privacy = privacy - 'shared_phone'")
+    run_again(intake, "services.intake.migrations.versions.0088_phones_of_waiting_reports")
+    overdue = "UPDATE case_wait SET due_at = now() - interval '1 day' WHERE case_id = :id"
+    change(couple.desk, "intake", overdue, id=secret)
+    with intake.writing(Context.for_system()) as uow:
+        enforce_limit(uow.store(CaseStore).get(UUID(secret)), uow)
+    assert couple.desk.get(DISPATCHER, f"/cases/{secret}")["state"] == "reported"
 
 
 def test_a_deleted_guests_lookup_code_opens_nothing(app, cell):

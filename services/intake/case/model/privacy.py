@@ -38,7 +38,8 @@ class Privacy(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     An `unread` report waits for the centre. `names_post` stays true once its reporter has mentioned staff, by
     post, organisation or name. `taken_by` is the clerk who entered the report for a caller. `shared` is
     true if the community may read a danger of any kind, because a neighbour watch raised it or a dispatcher
-    has released it. `shared_phone` is true if the reporter signed in by a number that others have too.
+    has released it. `shared_phone` is true if the reporter signed in by a number that others have too,
+    or may have done so before this was recorded.
     """
 
     unread: bool = False

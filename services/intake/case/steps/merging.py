@@ -8,8 +8,9 @@ from uuid import UUID
 import msgspec
 
 from chassis.principal import Principal, require_account_id
-from chassis.refusal import Invalid
+from chassis.refusal import Invalid, NotFound
 from contracts.intake.commands.cases import MergeCase, SupportCase
+from services.intake.case.access.disclosure import is_kept_from_session
 from services.intake.case.lifecycle.advancing import Outcome, advance, describe_limit_end
 from services.intake.case.lifecycle.guard_input import MainCase
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step
@@ -140,6 +141,8 @@ def support(
 ) -> MergeOutcome | None:
     """附议: add the caller as a supporter; None if they are the reporter or already a supporter."""
     case = joined.case
+    if is_kept_from_session(principal, case):
+        raise NotFound
     actor = authorize_actor(case, Step.SUPPORT, principal, command.expected_version, now=now)
     row = check_step(case, Step.SUPPORT, actor)
     account = require_account_id(principal)

@@ -25,7 +25,7 @@ const zh = {
   youAreDesignated: '本工单已指定主办，不能退回。请签收办理；确有困难，请致电区指导中心。',
   ringToAsk: '这件事是代为登记的，对方可能看不到问题，请打电话问。查看电话会留下记录。',
   ringSharedPhone:
-    '上报人的手机号有几人共用，可能看不到问题，请打电话问。先确认是本人且方便说话；别人接听时，不要提这件事。查看电话会留下记录。',
+    '上报人的手机号可能有几人共用，本人未必看得到问题，请打电话问。先确认是本人且方便说话；别人接听时，不要提这件事。查看电话会留下记录。',
   nobodyToAsk: '对方没有留电话。调度员可以不再等待答复；到期后也会自动回到待分类。',
   onlySuggested: '改派给谁由区指导中心决定，建议仅供参考。建议有误的，请致电区指导中心。',
 }
@@ -57,7 +57,7 @@ const en: typeof zh = {
   youAreDesignated: 'The lead is designated, so this order cannot be returned. Handle it, or call the guidance centre.',
   ringToAsk: 'Staff took this report, so the caller may not see the question. Ring them; the look-up is recorded.',
   ringSharedPhone:
-    'The reporter shares a phone and may not see the question. Ring, and make sure that it is they and that they can talk; say nothing to anybody else. The look-up is recorded.',
+    'The reporter may share a phone and not see the question. Ring, and make sure that it is they and that they can talk; say nothing to anybody else. The look-up is recorded.',
   nobodyToAsk:
     'They left no number. A dispatcher can stop waiting; otherwise the case returns to triage when the time is up.',
   onlySuggested: 'The guidance centre decides who gets the case. If your suggestion was wrong, call the centre.',

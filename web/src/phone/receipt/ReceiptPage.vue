@@ -85,7 +85,7 @@ watch([entry, query.error], ([current, error], [earlier]) => {
       <GuestInfo v-if="account?.guest" v-show="!entry?.body.anonymous" code-only />
       <IncidentNote v-if="view?.incident_id" :id="view.incident_id" :building="view.building?.code" />
       <Slip v-if="hasArrived" :entry="entry" :view="view" />
-      <CaseCode v-if="view?.shared_phone" :case-id="view.case_id" />
+      <CaseCode v-if="view?.shared_phone && account?.shares_number" :case-id="view.case_id" />
       <OutboxEntries v-if="!isRefusalFirst" :entries="unsent" />
       <Offices v-if="entry?.problem?.code === 'guest_limit'" :place="String(entry.body.grid ?? '')" />
     </div>
