@@ -2,6 +2,7 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import on
+from contracts.categories import Flag
 from contracts.registry.events import AccountOpened, CategoryDefined, PlaceDefined, RollAnswered, Tier
 from contracts.vocabulary import Name
 from services.notify.reference.relations import Account
@@ -31,8 +32,8 @@ def mirror_account(event: AccountOpened, uow: UnitOfWork) -> None:
 
 def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
     """Store the names of a category."""
-    store = uow.store(CategoryStore)
-    new = Category(event.code, event.name_zh, event.name_en, event.traits.meaning)
+    store, traits = uow.store(CategoryStore), event.traits
+    new = Category(event.code, event.name_zh, event.name_en, traits.meaning, traits.has(Flag.PUBLISHABLE))
     known = store.get(event.code)
     store.put(event.code, new if known is None else known.redefine(new))
 

@@ -44,6 +44,7 @@ categories = sa.Table(
     sa.Column("name_zh", sa.Text, nullable=False),
     sa.Column("name_en", sa.Text, nullable=False),
     sa.Column("meaning", sa.Integer, nullable=False, server_default="1"),
+    sa.Column("publishable", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("earlier", JSONB, nullable=False, server_default="[]"),
 )
 
@@ -107,12 +108,16 @@ class Addressees(Store[Relation, tuple[UUID, ...]]):
 
 
 class Category(msgspec.Struct, frozen=True):
-    """The names of a category. `earlier` is what its code has meant before, for messages about old cases."""
+    """The names of a category. `earlier` is what its code has meant before, for messages about old cases.
+
+    A `publishable` category is about things in public places, rather than about particular people.
+    """
 
     code: str
     name_zh: str
     name_en: str
     meaning: int = 1
+    publishable: bool = False
     earlier: tuple[Category, ...] = ()
 
     def find_meaning(self, meaning: int) -> Category | None:

@@ -542,7 +542,7 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
         "与您有关的一件事已有结果，请打开核对；内容有出入的，请告诉经办人。",
     ),
     MatterTemplate.MEDIATION_BROKEN: Text(
-        "In a matter that concerns you, a promise is recorded as not kept. If you disagree, tell the staff.",
-        "与您有关的一件事，约定已登记为未履行，请打开查看；有不同意见的，请告诉经办人。",
+        "A matter that concerns you has a new record. Please read it, and tell the staff if you disagree.",
+        "与您有关的一件事有新的记录，请打开查看；有不同意见的，请告诉经办人。",
     ),
 }

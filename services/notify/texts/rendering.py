@@ -63,7 +63,7 @@ def name_case(
 
     Staff have many similar cases, so they also get the end of the case number. Returns None if only the
     number may be given, as it is for a case whose restriction is unknown. A resident gets only the number of
-    any private matter, because the family may read her phone.
+    any private matter, and no category that is about people, because the family may read her phone.
     """
     if subject is None or subject.confidential is not False:
         return None
@@ -71,6 +71,8 @@ def name_case(
     if not is_for_staff and subject.private is not False:
         return None
     category = category and category.find_meaning(subject.meanings.get(category.code, 1))
+    if category and not (is_for_staff or category.publishable):
+        category = None
     parts = [
         each
         for each in (_describe_place(template, subject), _describe_matter(template, subject, category))

@@ -16,7 +16,9 @@ from tests.integration.loop import test_procedure_endings as procedures
 from tests.integration.loop import test_stopped_writes
 from tests.integration.loop.test_procedure_endings import OTHER, REPORTER, resident
 from tests.integration.loop.test_stopped_writes import DISPATCHER
+from tests.integration.loop.todo_lists import change
 from tests.support.messages import rows
+from tests.support.migrations import run_again
 
 desk = test_stopped_writes.desk
 WORDS = "欧阳骁骅骐"
@@ -46,6 +48,7 @@ def call(desk, text, category=None, **more):
 def cases(desk):
     planted = {
         "repair": call(desk, "路灯不亮。", "0202"),
+        "about a person": call(desk, "邻居整夜自言自语。", "0906"),
         "confidential": call(desk, "楼下的灯罩碎了。", "0202", confidential=True),
         "danger to a person": call(desk, "我丈夫拿刀要砍我，救命"),
         "petition": call(desk, "补偿款至今没有发。", "0703"),
@@ -104,7 +107,16 @@ def test_no_message_to_anybody_has_the_words_of_a_case(messages, where):
 def test_a_message_to_a_resident_names_a_repair_and_no_private_matter(desk, cases, messages, where):
     named = {name: find_names(desk, messages[where], case) for name, case in cases.items()}
     assert named.pop("repair") >= {"category", "building"}
+    assert named.pop("about a person") == {"building"}
     assert named == {name: set() for name in PRIVATE}
+
+
+def test_the_upgrade_finds_the_standard_categories_that_a_message_may_name(desk):
+    notify, select = desk.cell.databases["notify"], "SELECT code, publishable FROM category ORDER BY code"
+    defined = rows(notify, select)
+    change(desk, "notify", "UPDATE category SET publishable = false")
+    run_again(notify, "services.notify.migrations.versions.0021_publishable_categories")
+    assert rows(notify, select) == defined
 
 
 def test_lists_tell_a_phone_which_cases_and_orders_it_may_not_store(desk, cases):
@@ -112,4 +124,7 @@ def test_lists_tell_a_phone_which_cases_and_orders_it_may_not_store(desk, cases)
     listed = desk.get(DISPATCHER, "/cases?limit=100")["items"]
     assert {names[each["case_id"]] for each in listed if each["is_private"]} == set(PRIVATE)
     orders = desk.get("officer-xfj", "/department/orders")["items"]
-    assert {names[each["case_id"]] for each in orders if each["is_private"] is False} == {"repair"}
+    assert {names[each["case_id"]] for each in orders if each["is_private"] is False} == {
+        "repair",
+        "about a person",
+    }

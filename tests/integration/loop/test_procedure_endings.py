@@ -154,7 +154,8 @@ def test_the_other_party_is_told_once_that_the_agreement_is_recorded_as_broken(d
     case = agree(desk, meet(desk, record_dispute(desk)))
     desk.post(CLERK, f"{case}/follow-up", {"holds": False, "text": CONFIDED})
     meet(desk, case)
-    assert ["未履行" in each for each in told(desk, OTHER, case)] == [False, False, True, False]
+    assert ["有不同意见" in each for each in told(desk, OTHER, case)] == [False, False, True, False]
+    assert "履行" not in str(told(desk, OTHER, case))
     view = seen_by(desk, OTHER, case)
     assert (view.broken_facts, CONFIDED in repr(view)) == (FACTS, False)
 

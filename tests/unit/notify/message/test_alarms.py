@@ -45,7 +45,7 @@ def test_an_alarm_names_the_kind_of_danger_and_not_the_repair():
         danger_kind=kind,
         private=False,
     )
-    heating = Category("0303", "供暖不热", "heating")
+    heating = Category("0303", "供暖不热", "heating", publishable=True)
     assert name_case(Template.DANGER, subject, heating, number=NUMBER).zh == "一网格 中毒 尾号0123"
     assert name_case(Template.CLOSED, subject, heating, number=NUMBER).zh == "一网格 供暖不热"
 

@@ -32,7 +32,7 @@ from services.notify.texts.variants import VARIANTS
 from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 from tests.unit.notify.builders import AT, CASE, CLERK, NUMBER, REPORTER, an_event, told
 
-LAMP = Category("0202", "路灯故障", "street lamp")
+LAMP = Category("0202", "路灯故障", "street lamp", publishable=True)
 BUILDING = Building(code="c01-g01-b03", name=Name(zh="四矿小区3号楼", en="Building 3"))
 GRID = Name(zh="桥头第一网格", en="Grid 1")
 AT_THE_BUILDING = CaseSubject(
