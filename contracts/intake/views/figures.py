@@ -79,7 +79,7 @@ class GroupWork(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LateCase(msgspec.Struct, frozen=True, kw_only=True):
-    """A case that was overdue with `department` at the end of a period."""
+    """A case that was overdue with `department` at the end of a period; a private one has no `category`."""
 
     case_id: UUID
     number: str

@@ -24,6 +24,7 @@ from services.intake.case.model import tables
 from services.intake.case.model.expressions import IS_OPEN
 from services.intake.case.model.states import STILL_OPEN, State
 from services.intake.case.queries.past_cases import PastCase, load_cases_of_period
+from services.intake.case.store.repository import CaseStore
 from services.visibility import get_visibility
 
 A_WEEK = timedelta(days=7)
@@ -105,7 +106,15 @@ def _compute_past_workload(connection: Connection, *, since: date, until: date) 
     )
     counts = [_count_past_case(each, begin=begin, end=end) for each in cases]
     found = [each for each in counts if each.reported or each.closed or each.open]
-    return replace(_to_workload(found, since=since, until=until, at=end), late_cases=tuple(late[:MAX_LATE]))
+    shown = _hide_private_categories(connection, late[:MAX_LATE])
+    return replace(_to_workload(found, since=since, until=until, at=end), late_cases=shown)
+
+
+def _hide_private_categories(connection: Connection, late: list[LateCase]) -> tuple[LateCase, ...]:
+    found = CaseStore.find(connection, [each.case_id for each in late])
+    return tuple(
+        replace(each, category=None) if found[each.case_id].restriction.is_private else each for each in late
+    )
 
 
 def _count_past_case(case: PastCase, *, begin: datetime, end: datetime) -> _CaseCounts:

@@ -2,6 +2,7 @@ from datetime import UTC, datetime, timedelta
 from uuid import uuid4
 
 import pytest
+import sqlalchemy as sa
 
 from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Forbidden, Invalid
@@ -74,6 +75,21 @@ def test_a_past_week_stays_as_it_was_at_its_end(intake: Intake) -> None:
     assert [(each.number, each.department, each.due_at) for each in week.late_cases] == [
         (handled.number, "CGJ", due_at)
     ]
+
+
+def test_a_past_week_gives_no_category_of_a_private_case(intake: Intake) -> None:
+    plain, secret = reported(intake), reported(intake)
+    due_at = datetime.now(UTC) + timedelta(hours=1)
+    intake.tell(
+        "dispatch", *(an_order(WorkOrderOffered, each, uuid4(), due_at=due_at) for each in (plain, secret))
+    )
+    with intake.database.engine.begin() as connection:
+        mark = sa.text("UPDATE cases SET confidential_by = 'dispatcher' WHERE case_id = :id")
+        connection.execute(mark, {"id": secret.case_id})
+    move_clock(intake, timedelta(days=4))
+    until = to_local_day(due_at) + timedelta(days=2)
+    late = get_workload(intake.database, DISPATCHER, GetWorkload(until=until)).late_cases
+    assert {each.number: each.category for each in late} == {plain.number: "0202", secret.number: None}
 
 
 def test_a_day_belongs_to_one_period_alone(intake: Intake) -> None:

@@ -112,7 +112,7 @@ const overdueCountLabel = computed(
 )
 /** The report is printed and passed around, so it gives a private matter by its number. */
 function caseTitle(each: LateCase | OrderView): string {
-  if (!('order_id' in each)) return categoryLabel(each, each.due_at)
+  if (!('order_id' in each)) return each.category ? categoryLabel(each, each.due_at) : t.privateMatter
   return each.is_private ? t.privateMatter : inOneLanguage(each.excerpt ?? '') || categoryLabel(each, each.due_at)
 }
 function formatDelay(due: string) {
