@@ -1,6 +1,7 @@
 /** Private words are planted in all that a sheet is given, and searched for on the paper that others get. */
 import { expect, test } from 'vitest'
 import OutcomeSheet from '../src/case/mediation/OutcomeSheet.vue'
+import OrderSlip from '../src/desk/orders/OrderSlip.vue'
 import Report from '../src/desk/report/Report.vue'
 import Receipt from '../src/desk/window/Receipt.vue'
 import { within } from './controls'
@@ -47,6 +48,14 @@ test.each([true, false])(
     expect([paper.includes('N-1'), paper.includes(SECRET)]).toEqual([true, !isSecret])
   },
 )
+
+test('no reporter is asked to sign the order slip, which has staff’s notes', async () => {
+  const order = { order_id: 'o', number: 'N-1', department: 'CGJ', category: '0202', co_handlers: [], cycle: 1 }
+  openAs('department', OrderSlip, { order, place: '', lines: [] }, { '/district': DISTRICT })
+  const signed = await within(document.body).find('.paper .signed')
+  expect(signed.textContent).toContain('经办人签字')
+  expect(signed.textContent).not.toContain('上报人')
+})
 
 test('the report for the head of the district gives an overdue private matter by its number', async () => {
   const order = { order_id: 'o', community: 'c02', department: 'XFJ', due_at: AT, category: '0703' }

@@ -41,7 +41,8 @@ const timeCell = computed(() => {
   if (due) return { label: t.limit, text: formatDateTime(due) }
   return { label: t.limit, text: state === 'suspended' ? queueWords.stopped : '' }
 })
-const SIGNATORIES = ['handler', 'head', 'reporter'] as const
+/** The sheet has notes that only staff read, so it is not handed to the reporter to sign. */
+const SIGNATORIES = ['handler', 'head'] as const
 
 usePageClass('has-slip')
 </script>
@@ -196,7 +197,7 @@ usePageClass('has-slip')
     display: grid;
     border: 0.3mm solid #000;
     border-top: 0;
-    grid-template-columns: repeat(3, 1fr);
+    grid-template-columns: repeat(2, 1fr);
   }
   .signed p {
     display: flex;

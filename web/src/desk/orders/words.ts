@@ -59,7 +59,6 @@ const zh = {
   done: '处置情况',
   handler: '经办人签字',
   head: '负责人签字',
-  reporter: '上报人确认',
   day: '年　　月　　日',
 }
 
@@ -120,7 +119,6 @@ const en: typeof zh = {
   done: 'What was done',
   handler: 'Handled by',
   head: 'Approved by',
-  reporter: 'Confirmed by the reporter',
   day: 'Date',
 }
 
