@@ -4,11 +4,17 @@ from uuid import uuid4
 
 import pytest
 
+from demo.life.setting import get_home_code
+from gateway.app_services import app_services_of
+from gateway.auth.sessions import PROGRAM
+from gateway.tokens import build_program_account
 from services.registry.accounts.local_staff import publish_staff_names
 from services.registry.demo import CLERK, OPERATOR, RESIDENT, WORKER, derive_account_id
 from services.staff_names import open_names
 from tests.integration.loop import test_stopped_writes
-from tests.integration.loop.test_stopped_writes import DISPATCHER
+from tests.integration.loop.test_city_deadlines_and_returns import import_ticket
+from tests.integration.loop.test_shared_phones import Device
+from tests.integration.loop.test_stopped_writes import API, DISPATCHER
 from tests.integration.loop.test_todos import report
 from tests.integration.loop.todo_lists import HOTLINE
 from tests.support.messages import rows
@@ -41,6 +47,39 @@ def waits(desk, name, login=RESIDENT, **more):
 def test_the_grids_worker_and_the_communitys_clerk_and_committee_are_known(desk, login):
     found = [waits(desk, name, login) for name in ("赵海燕", "小李", "郭大姐", "周志强")]
     assert found == [True, True, True, False]
+
+
+def report_as_guest(desk, text):
+    guest = Device(desk._client, desk._client.post(f"{API}/sessions/guests", {})["token"])
+    return f"/cases/{guest.report(text, category='0202')}"
+
+
+def report_by_open311(desk, text):
+    browser = desk._client._browser
+    sessions = app_services_of(browser.application).sessions
+    key = sessions.open(account=build_program_account("city-app"), kind=PROGRAM)[0]
+    building = desk.get(DISPATCHER, report(desk, household=get_home_code("4-302"), grid=None))["building"][
+        "code"
+    ]
+    form = {"api_key": key, "service_code": "0202", "description": text, "address_id": building}
+    answer = browser.post("/open311/v2/requests.json", data=form)
+    assert answer.status_code == 200, answer.text
+    statement = "SELECT case_id FROM cases WHERE text = :text"
+    return f"/cases/{rows(desk.cell.databases['intake'], statement, text=text)[0][0]}"
+
+
+def report_by_ticket(desk, text):
+    return import_ticket(desk, text=text)[1]
+
+
+@pytest.mark.parametrize("send", [report_as_guest, report_by_open311, report_by_ticket])
+def test_a_name_holds_a_report_whichever_way_it_comes(desk, send):
+    texts = (f"{name}收了好处，路灯{uuid4().hex[:4]}一直不修" for name in ("赵海燕", "周志强"))
+    cases = [send(desk, text) for text in texts]
+    # A ticket has no category and waits anyway, but only this mark keeps it from automatic dispatch.
+    marked = rows(desk.cell.databases["intake"], "SELECT case_id FROM cases WHERE privacy ? 'names_post'")
+    assert [case in {f"/cases/{each}" for (each,) in marked} for case in cases] == [True, False]
+    assert "好处" not in str(desk.get(WORKER, cases[0]))
 
 
 def test_the_accused_does_not_read_the_report(desk):
