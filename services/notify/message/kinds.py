@@ -210,6 +210,7 @@ STAYS: dict[AnyTemplate, str] = {
     Template.STOPPED: _STEP,
     Template.RESUMED: _STEP,
     Template.REWORKED: _STEP,
+    MatterTemplate.TASK_REFERRED: _STEP,
     Template.ARCHIVED: "the case was closed before, and nothing changes for the reporter",
     Template.SUPPORTED_MERGED: _JOINED,
     Template.SUPPORTED_REOPENED: _JOINED,
