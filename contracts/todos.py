@@ -1,6 +1,6 @@
 """待办: everything that waits for a member of staff, as one list."""
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Annotated
 from uuid import UUID
@@ -11,6 +11,9 @@ from msgspec import UNSET, UnsetType
 from contracts.categories import Meaning
 from contracts.limits import Cursor, described, limited
 from contracts.vocabulary import Name
+
+# The law sets no limits; these are the system's own. A slip is corrected by its author alone.
+TO_CONFIRM_ENDING, TO_CORRECT_SLIP = timedelta(days=7), timedelta(days=1)
 
 
 class TodoKind(StrEnum):
@@ -76,6 +79,8 @@ class TodoKind(StrEnum):
     COMMITTEE_SUPERVISORS = "committee_supervisors"  # an assembly has yet to choose the term's supervisors
     COMMITTEE_APPRAISAL = "committee_appraisal"  # 民主评议: the yearly appraisal is due
     COMMITTEE_ENDING = "committee_ending"  # 确认离任: the end of a post waits for a second person
+    # The subject is a community.
+    SEAT_ENDING = "seat_ending"  # the removal of supervisors or representatives waits for a second person
     # The operator's.
     SETUP = "setup"  # 开通: the checklist is unfinished
     VACANT_CENTRE = "vacant_centre"  # the subject is a community that has other staff, but no clerk

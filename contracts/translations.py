@@ -50,6 +50,11 @@ SENTENCES = {
     "on the last day before the polls, only add mobile boxes, rename, or move single electors": (
         "现场投票前一天之内，只能增设流动票箱、改名称或调整个别选民"
     ),
+    "no list of supervisors waits to be confirmed; reload the page": "没有待确认的监督委员会名单，请刷新页面",
+    "another list of supervisors waits; ask the district to confirm or drop it first": (
+        "已有一份监督委员会名单等待确认，请区指导中心先确认或撤销"
+    ),
+    "a second person confirms this; ask a colleague": "须由登记人以外的人确认，请找同事办理",
     "only a later assembly replaces the supervisory committee; ask the district to correct a mistake": (
         "更换居务监督委员会须另行召开会议；登记有误的，请区指导中心更正"
     ),

@@ -1,10 +1,11 @@
 """Commands on a community's register of representatives 居民代表名册."""
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 from uuid import UUID
 
 from contracts.governance.commands.base import GovernanceCommand
 from contracts.governance.views.assemblies import RepresentativeRegister, Seat
+from contracts.limits import limited
 from contracts.registry.views.people import AdultResident
 
 
@@ -28,10 +29,21 @@ class AddRepresentative(RegisterCommand):
 
 
 class RemoveRepresentative(RegisterCommand):
-    """移出名册: remove somebody from the register; the entry stays among the former members."""
+    """移出名册: remove somebody from the register; the entry stays among the former members.
+
+    This waits for a second person, unless the member has died, or you typed them in within the last day.
+    """
 
     method: ClassVar[str] = "remove_representative"
     person_id: UUID
+
+
+class DecideRemovals(RegisterCommand):
+    """确认移出: confirm the removals that somebody else has recorded, or else keep these members."""
+
+    method: ClassVar[str] = "decide_removals"
+    person_ids: Annotated[tuple[UUID, ...], limited(minItems=1, maxItems=500)]
+    confirmed: bool
 
 
 class AddElectedRepresentatives(RegisterCommand):

@@ -42,13 +42,16 @@ class RegisterEntry(AssemblyMember, frozen=True, kw_only=True):
     """A member's entry in the register. `vote_id` is the latest election that gave them a seat.
 
     A representative who is also on the residents' committee (`on_committee`) counts once, as a
-    representative.
+    representative. A member stays until somebody other than `leaving_by` confirms the removal.
     """
 
     added_at: datetime
     removed_at: datetime | None = None
     vote_id: UUID | None = None
     on_committee: bool = False
+    added_by: UUID | msgspec.UnsetType = msgspec.UNSET
+    leaving_by: UUID | msgspec.UnsetType = msgspec.UNSET
+    leaving_since: datetime | msgspec.UnsetType = msgspec.UNSET
 
 
 class RepresentativeRegister(msgspec.Struct, frozen=True, kw_only=True):

@@ -54,11 +54,20 @@ class DecideEndOfPost(RegistryCommand[CommitteeReceipt]):
     confirmed: bool
 
 
+class DecideSupervisors(RegistryCommand[CommitteeReceipt]):
+    """确认更换: the district confirms the list of supervisors that somebody else recorded, or drops it."""
+
+    method: ClassVar[str] = "decide_supervisors"
+    command_id: UUID
+    community: str
+    confirmed: bool
+
+
 class RecordSupervisors(RegistryCommand[CommitteeReceipt]):
     """登记居务监督委员会: record whom an assembly has chosen (article 36). The list replaces the old.
 
     The residents' committee can correct the list until that assembly is certified. The district can correct
-    it at any time.
+    it at any time. A list that unseats a supervisor or the chair waits for a second person.
     """
 
     method: ClassVar[str] = "record_supervisors"

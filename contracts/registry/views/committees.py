@@ -143,11 +143,19 @@ class DepartedSupervisor(msgspec.Struct, frozen=True, kw_only=True):
     departure: Departure
 
 
+class WaitingSupervisors(SupervisoryCommittee, frozen=True, kw_only=True):
+    """A list of supervisors that replaces the present one once a second person confirms it."""
+
+    community: str
+    may_confirm: bool
+
+
 class CommitteeTerms(msgspec.Struct, frozen=True, kw_only=True):
     """Terms of office, newest first."""
 
     items: tuple[TermView, ...]
     departed_supervisors: tuple[DepartedSupervisor, ...] | msgspec.UnsetType = msgspec.UNSET
+    waiting_supervisors: tuple[WaitingSupervisors, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 class OwnOffices(msgspec.Struct, frozen=True, kw_only=True):

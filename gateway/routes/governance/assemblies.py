@@ -244,6 +244,13 @@ routes.command(
 )
 routes.command("/representatives/removals", representatives.RemoveRepresentative, COMMITTEE, example=_PERSON)
 routes.command(
+    "/representatives/removals/decision",
+    representatives.DecideRemovals,
+    ORGANISERS,
+    problems=("conflict",),
+    example={"person_ids": [_PERSON["person_id"]], "confirmed": True},
+)
+routes.command(
     "/representatives/elected",
     representatives.AddElectedRepresentatives,
     COMMITTEE,

@@ -108,6 +108,13 @@ routes.command(
     commands.RecordSupervisors,
     only(Role.COMMITTEE, Role.DISPATCHER),
     work_out=_find_choice,
-    problems=("not_found",),
+    problems=("not_found", "conflict"),
     example={"members": [f"0d4f6c1e-6a53-5d2b-8a70-3f6b7e0c9a1{each}" for each in "123"]},
+)
+routes.command(
+    "/committee-terms/supervisors/decision",
+    commands.DecideSupervisors,
+    only(Role.DISPATCHER, Role.INSPECTOR),
+    problems=("conflict",),
+    example={"community": "c02", "confirmed": True},
 )

@@ -5,6 +5,7 @@ from datetime import datetime
 from uuid import UUID, uuid5
 
 import msgspec
+from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
 from chassis.refusal import Invalid
@@ -41,7 +42,13 @@ def derive_register_id(community: str) -> UUID:
 
 
 def add_members(
-    register: Register, people: Iterable[UUID], seat: Seat, *, now: datetime, vote_id: UUID | None = None
+    register: Register,
+    people: Iterable[UUID],
+    seat: Seat,
+    *,
+    now: datetime,
+    vote_id: UUID | None = None,
+    by: UUID | UnsetType = UNSET,
 ) -> Register:
     """Add people to the register with this seat. A person who already has the other kind of seat keeps it.
 
@@ -52,7 +59,7 @@ def add_members(
         if known is None:
             entries = (
                 *register.entries,
-                RegisterEntry(person_id=person_id, seat=seat, added_at=now, vote_id=vote_id),
+                RegisterEntry(person_id=person_id, seat=seat, added_at=now, vote_id=vote_id, added_by=by),
             )
         else:
             entries = tuple(
@@ -67,7 +74,20 @@ def add_members(
 def _add_seat(entry: RegisterEntry, seat: Seat, vote_id: UUID | None) -> RegisterEntry:
     if entry.seat is not seat:
         entry = replace(entry, seat=Seat.REPRESENTATIVE, on_committee=True)
-    return replace(entry, vote_id=vote_id or entry.vote_id)
+    return replace(entry, vote_id=vote_id or entry.vote_id, leaving_by=UNSET, leaving_since=UNSET)
+
+
+def set_leaving(
+    register: Register, person_id: UUID, by: UUID | UnsetType = UNSET, since: datetime | UnsetType = UNSET
+) -> Register:
+    """Note who has recorded a member's removal, or drop that note."""
+    entries = tuple(
+        replace(each, leaving_by=by, leaving_since=since)
+        if each.person_id == person_id and not each.removed_at
+        else each
+        for each in register.entries
+    )
+    return replace(register, entries=entries)
 
 
 def remove_committee_seats(register: Register, *, now: datetime) -> Register:

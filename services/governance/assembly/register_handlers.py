@@ -2,15 +2,24 @@
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
+from chassis.refusal import Conflict, Forbidden
 from contracts.governance.commands import representatives as commands
 from contracts.governance.views.assemblies import RepresentativeRegister
+from contracts.todos import TO_CORRECT_SLIP
 from contracts.vocabulary import Role
 from services.governance.assembly.departed import build_register_view
 from services.governance.assembly.errors import NotAnAdultResident
-from services.governance.assembly.register import Register, add_members, derive_register_id, remove_member
+from services.governance.assembly.register import (
+    Register,
+    add_members,
+    derive_register_id,
+    remove_member,
+    set_leaving,
+)
 from services.governance.assembly.repository import Registers
 from services.governance.authority import Actor, authorize_actor
 from services.governance.record import Record, RecordEntry
+from services.governance.reference.departures import filter_able
 from services.governance.reference.reorganisations import refuse_if_ended
 
 
@@ -24,15 +33,44 @@ def add_representative(message: commands.AddRepresentative, uow: UnitOfWork) -> 
     by = authorize_actor(uow.principal, Role.COMMITTEE)
     if all(each.person_id != message.person_id for each in message.found_adults):
         raise NotAnAdultResident
-    added = add_members(load_register(by.community, uow), (message.person_id,), message.seat, now=uow.now)
+    added = add_members(
+        load_register(by.community, uow), (message.person_id,), message.seat, now=uow.now, by=by.account_id
+    )
     return save_register(added, uow, step="add", by=by)
 
 
 def remove_representative(message: commands.RemoveRepresentative, uow: UnitOfWork) -> RepresentativeRegister:
-    """移出名册: remove a member. Raises: Forbidden."""
+    """移出名册: remove a member, or record that for a second person to confirm. Raises: Forbidden."""
     by = authorize_actor(uow.principal, Role.COMMITTEE)
-    removed = remove_member(load_register(by.community, uow), message.person_id, now=uow.now)
-    return save_register(removed, uow, step="remove", by=by)
+    register, person_id = load_register(by.community, uow), message.person_id
+    if entry := next((each for each in register.members if each.person_id == person_id), None):
+        is_slip = (
+            entry.added_by == by.account_id
+            and not entry.vote_id
+            and uow.now < entry.added_at + TO_CORRECT_SLIP
+        )
+        if not is_slip and filter_able([person_id], uow):
+            leaving = set_leaving(
+                register, person_id, entry.leaving_by or by.account_id, entry.leaving_since or uow.now
+            )
+            return save_register(leaving, uow, step="record_removal", by=by)
+    return save_register(remove_member(register, person_id, now=uow.now), uow, step="remove", by=by)
+
+
+def decide_removals(message: commands.DecideRemovals, uow: UnitOfWork) -> RepresentativeRegister:
+    """确认移出: remove members as somebody else recorded it, or keep them. Raises: Forbidden, Conflict."""
+    by = authorize_actor(uow.principal, Role.COMMITTEE, Role.CLERK)
+    register = load_register(by.community, uow)
+    recorders = {each.person_id: each.leaving_by for each in register.members}
+    for each in message.person_ids:
+        if not recorders.get(each):
+            raise Conflict("nothing waits to be confirmed for this post; reload the page")
+        if message.confirmed and recorders[each] == by.account_id:
+            raise Forbidden("a second person confirms this; ask a colleague")
+        register = (
+            remove_member(register, each, now=uow.now) if message.confirmed else set_leaving(register, each)
+        )
+    return save_register(register, uow, step="remove" if message.confirmed else "keep", by=by)
 
 
 def save_register(register: Register, uow: UnitOfWork, *, step: str, by: Actor) -> RepresentativeRegister:
@@ -47,4 +85,5 @@ def save_register(register: Register, uow: UnitOfWork, *, step: str, by: Actor) 
 COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.AddRepresentative, add_representative),
     command(commands.RemoveRepresentative, remove_representative),
+    command(commands.DecideRemovals, decide_removals),
 )

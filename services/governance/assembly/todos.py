@@ -1,23 +1,19 @@
-"""The assemblies whose next step the committee can take, as to-dos."""
+"""The assemblies whose next step the committee can take, and the removals that wait, as to-dos."""
 
 from collections.abc import Iterator
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import sqlalchemy as sa
 
-from chassis.data.sql import (
-    Query,
-    inline,
-    is_one_of,
-)
-from chassis.features import SelectedTodos
+from chassis.data.sql import Query, inline, is_one_of
+from chassis.features import ListedTodos, SelectedTodos
 from chassis.principal import Principal
 from contracts.governance.views.assemblies import AssemblyState as State
-from contracts.todos import TodoKind
+from contracts.todos import TO_CONFIRM_ENDING, Todo, TodoKind
 from contracts.vocabulary import Role
-from services.governance.assembly.repository import assembly
+from services.governance.assembly.repository import Registers, assembly
 from services.governance.todos import days_after, select_decisions
-from services.todos import NOW
+from services.todos import NOW, build_todo
 
 _assembly = assembly.c
 _IS_CONVENED = _assembly.state == inline(State.CONVENED)
@@ -42,4 +38,23 @@ def _select(principal: Principal) -> Iterator[Query]:
     ).where(_WAITS)
 
 
-TODOS = (SelectedTodos((TodoKind.ASSEMBLY,), (Role.COMMITTEE,), _select),)
+def _find_removals(connection: sa.Connection, principal: Principal, _now: datetime) -> Iterator[Todo]:
+    for code, register in Registers.find(connection, [principal.scope.get("community", "")]).items():
+        if since := min(
+            (each.leaving_since for each in register.members if each.leaving_since), default=None
+        ):
+            due_at = since + TO_CONFIRM_ENDING
+            yield build_todo(
+                TodoKind.SEAT_ENDING,
+                code,
+                since,
+                key=f"representatives:{code}",
+                community=code,
+                due_at=due_at,
+            )
+
+
+TODOS = (
+    SelectedTodos((TodoKind.ASSEMBLY,), (Role.COMMITTEE,), _select),
+    ListedTodos((TodoKind.SEAT_ENDING,), (Role.COMMITTEE, Role.CLERK), _find_removals),
+)

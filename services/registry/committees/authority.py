@@ -6,7 +6,7 @@ from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from contracts.registry.views.committees import InvitationWay
 from contracts.vocabulary import Role
-from services.registry.committees.committee import Committee, Holder, Term
+from services.registry.committees.committee import Committee, Holder, Supervisors, Term
 
 # How long an election committee may print letters, and a winner may reclaim an account opened by one.
 LETTERS = timedelta(days=30)
@@ -38,6 +38,11 @@ def may_reject_ending(principal: Principal, committee: Committee, holder: Holder
     """Return whether the caller may drop the recorded end of a post. An appraisal is corrected instead."""
     ending = holder.ending
     return ending is not None and not ending.is_by_appraisal and _oversees(principal, committee)
+
+
+def may_confirm_supervisors(principal: Principal, waiting: Supervisors) -> bool:
+    """Return whether the caller can be the second person who replaces supervisors."""
+    return principal.has(*DISTRICT) and principal.account != waiting.recorded_by
 
 
 def _oversees(principal: Principal, committee: Committee) -> bool:

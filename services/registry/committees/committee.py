@@ -11,13 +11,12 @@ from chassis.local_time import to_local_day
 from contracts.governance.events import CommitteeElected, MembersAppraised
 from contracts.registry.events import CommitteeNews
 from contracts.registry.views.committees import InvitationWay
+from contracts.todos import TO_CONFIRM_ENDING
 from contracts.vocabulary import Post
 
 TERM_YEARS = 5
 # 居委会组织法, article 25.
 HANDOVER = timedelta(days=10)
-# The law sets no limit; this is the system's own.
-_TO_CONFIRM = timedelta(days=7)
 
 
 class IssuedInvitation(msgspec.Struct, frozen=True, kw_only=True):
@@ -39,7 +38,7 @@ class Ending(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def due_on(self) -> date:
         """The last day for confirming it."""
-        return to_local_day(self.at) + _TO_CONFIRM
+        return to_local_day(self.at) + TO_CONFIRM_ENDING
 
 
 class Holder(msgspec.Struct, frozen=True, kw_only=True):
@@ -103,12 +102,19 @@ class Term(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Supervisors(msgspec.Struct, frozen=True, kw_only=True):
-    """居务监督委员会: the persons whom an assembly has chosen, the chair first."""
+    """居务监督委员会: the persons whom an assembly has chosen, the chair first.
+
+    `entered` are those whom `recorded_by` has put on the list since `recorded_at`. `waiting` replaces the
+    list once a second person confirms it.
+    """
 
     members: tuple[UUID, ...]
     assembly_id: UUID
     held_at: datetime
     recorded_by: UUID
+    recorded_at: datetime | None = None
+    entered: tuple[UUID, ...] = ()
+    waiting: Supervisors | None = None
 
 
 class Committee(msgspec.Struct, frozen=True, kw_only=True):

@@ -58,6 +58,10 @@ def end_former_supervisors(committee: Committee, uow: UnitOfWork) -> Committee:
     present = committee.supervisors
     if present is None or not committee.is_before_term(present.held_at):
         return committee
+    if present.waiting is not None and not committee.is_before_term(present.waiting.held_at):
+        return replace_supervisors(
+            committee, present.waiting, uow, farewell=CommitteeNews.SUPERVISOR_TERM_ENDED
+        )
     nobody = replace(present, members=())
     ended = replace_supervisors(committee, nobody, uow, farewell=CommitteeNews.SUPERVISOR_TERM_ENDED)
     return replace(ended, supervisors=None)
@@ -66,7 +70,14 @@ def end_former_supervisors(committee: Committee, uow: UnitOfWork) -> Committee:
 def remove_supervisors(committee: Committee, persons: Iterable[UUID], uow: UnitOfWork) -> Committee:
     """Return the committee with these persons taken off its supervisory committee."""
     leaving = set(persons)
-    if committee.supervisors is None or leaving.isdisjoint(committee.supervising):
+    if committee.supervisors is None:
         return committee
-    staying = tuple(each for each in committee.supervising if each not in leaving)
-    return replace_supervisors(committee, replace(committee.supervisors, members=staying), uow)
+    staying = _leave_out(committee.supervisors, leaving)
+    if leaving.isdisjoint(committee.supervising):
+        return replace(committee, supervisors=staying)
+    return replace_supervisors(committee, staying, uow)
+
+
+def _leave_out(listed: Supervisors, leaving: set[UUID]) -> Supervisors:
+    members = tuple(each for each in listed.members if each not in leaving)
+    return replace(listed, members=members, waiting=listed.waiting and _leave_out(listed.waiting, leaving))

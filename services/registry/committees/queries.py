@@ -33,7 +33,7 @@ from services.registry.committees import repository
 from services.registry.committees.authority import is_staff_of, may_see
 from services.registry.committees.committee import IssuedInvitation
 from services.registry.committees.news import notify
-from services.registry.committees.reads import Incumbents, list_departed_supervisors
+from services.registry.committees.reads import Incumbents, list_departed_supervisors, list_waiting_supervisors
 from services.registry.committees.repository import Committees
 
 
@@ -54,6 +54,7 @@ def list_terms(database: Database, principal: Principal, _query: ListTerms) -> C
         ]
         incumbents = Incumbents(connection, found)
         departed = list_departed_supervisors(connection, found, incumbents)
+        waiting = list_waiting_supervisors(connection, found, principal)
     views = [
         incumbents.build_term_view(committee, each, principal)
         for committee in filter(incumbents.community_exists, found)
@@ -62,6 +63,7 @@ def list_terms(database: Database, principal: Principal, _query: ListTerms) -> C
     return CommitteeTerms(
         items=tuple(sorted(views, key=lambda each: each.first_day, reverse=True)),
         departed_supervisors=departed or UNSET,
+        waiting_supervisors=waiting or UNSET,
     )
 
 

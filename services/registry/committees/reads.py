@@ -19,6 +19,7 @@ from services.registry.committees.authority import (
     choose_invitation_way,
     leads_handover,
     may_confirm_ending,
+    may_confirm_supervisors,
     may_reject_ending,
 )
 from services.registry.committees.committee import Committee, Holder, Term
@@ -220,6 +221,26 @@ def list_supervisory_committees(
         for each in committees
         if each.supervisors is not None
     }
+
+
+def list_waiting_supervisors(
+    connection: Connection, committees: Sequence[Committee], principal: Principal
+) -> tuple[views.WaitingSupervisors, ...]:
+    """Return the lists of supervisors that wait for a second person."""
+    lists = {
+        each.community: new for each in committees if (new := each.supervisors and each.supervisors.waiting)
+    }
+    names = load_names(connection, [person for each in lists.values() for person in each.members])
+    return tuple(
+        views.WaitingSupervisors(
+            names=tuple(names[person] for person in each.members if person in names),
+            assembly_id=each.assembly_id,
+            chosen_on=to_local_day(each.held_at),
+            community=community,
+            may_confirm=may_confirm_supervisors(principal, each),
+        )
+        for community, each in lists.items()
+    )
 
 
 def list_departed_supervisors(

@@ -2,21 +2,25 @@
 
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.principal import require_account_id
 from chassis.processing.commands import CommandRoute, command
-from chassis.refusal import Forbidden, Invalid
-from contracts.registry.commands.committees import RecordSupervisors
+from chassis.refusal import Conflict, Forbidden, Invalid
+from contracts.registry.commands.committees import DecideSupervisors, RecordSupervisors
 from contracts.registry.views.committees import ChoosingAssembly, CommitteeReceipt
+from contracts.todos import TO_CORRECT_SLIP
 from contracts.vocabulary import Role
+from services.registry.committees.authority import DISTRICT, may_confirm_supervisors
 from services.registry.committees.committee import Committee, Supervisors
 from services.registry.committees.news import replace_supervisors
-from services.registry.committees.reads import Incumbents
+from services.registry.committees.reads import Incumbents, load_names
 from services.registry.committees.repository import Committees
 
 
 def record_supervisors(message: RecordSupervisors, uow: UnitOfWork) -> CommitteeReceipt:
-    """登记居务监督委员会: replace a community's supervisors. Raises: Forbidden, Invalid."""
+    """登记居务监督委员会: replace a community's supervisors. Raises: Forbidden, Invalid, Conflict."""
     assembly, principal = message.found_assembly, uow.principal
     if assembly is None or not assembly.has_passed:
         raise Invalid("choose an assembly that has ended and has passed the choice", field="assembly_id")
@@ -40,9 +44,46 @@ def record_supervisors(message: RecordSupervisors, uow: UnitOfWork) -> Committee
         assembly_id=message.assembly_id,
         held_at=assembly.held_at,
         recorded_by=require_account_id(principal),
+        recorded_at=uow.now,
+        entered=tuple(each for each in message.members if each not in committee.supervising),
     )
-    uow.store(Committees).write(replace_supervisors(committee, chosen, uow))
+    uow.store(Committees).write(_replace_or_wait(committee, chosen, uow))
     return CommitteeReceipt(community=committee.community)
+
+
+def decide_supervisors(message: DecideSupervisors, uow: UnitOfWork) -> CommitteeReceipt:
+    """确认更换: put the waiting list in force, or drop it. Raises: Forbidden, Conflict."""
+    if not uow.principal.has(*DISTRICT):
+        raise Forbidden
+    committee = uow.store(Committees).lock_by_community(message.community)
+    present = committee.supervisors
+    if present is None or present.waiting is None:
+        raise Conflict("no list of supervisors waits to be confirmed; reload the page")
+    if not message.confirmed:
+        committee = replace(committee, supervisors=replace(present, waiting=None))
+    elif may_confirm_supervisors(uow.principal, present.waiting):
+        committee = replace_supervisors(committee, replace(present.waiting, entered=()), uow)
+    else:
+        raise Forbidden("a second person confirms this; ask a colleague")
+    uow.store(Committees).write(committee)
+    return CommitteeReceipt(community=committee.community)
+
+
+def _replace_or_wait(committee: Committee, chosen: Supervisors, uow: UnitOfWork) -> Committee:
+    """Put a list in force, unless it unseats a living supervisor or chair. Raises: Conflict."""
+    present = committee.supervisors
+    if present is None:
+        return replace_supervisors(committee, chosen, uow)
+    if present.waiting is not None:
+        raise Conflict("another list of supervisors waits; ask the district to confirm or drop it first")
+    is_recent = present.recorded_at is not None and uow.now < present.recorded_at + TO_CORRECT_SLIP
+    slips = present.entered if is_recent and present.recorded_by == chosen.recorded_by else ()
+    seated = load_names(uow.connection, present.members).keys() - slips
+    if seated - {*chosen.members} or seated.intersection(present.members[:1]) - {chosen.members[0]}:
+        return replace(committee, supervisors=replace(present, waiting=chosen))
+    if slips:
+        chosen = replace(chosen, recorded_at=present.recorded_at, entered=(*slips, *chosen.entered))
+    return replace_supervisors(committee, chosen, uow)
 
 
 def _check_may_replace(
@@ -78,4 +119,7 @@ def _check_members(message: RecordSupervisors, on_committee: set[UUID]) -> None:
         )
 
 
-COMMANDS: tuple[CommandRoute, ...] = (command(RecordSupervisors, record_supervisors),)
+COMMANDS: tuple[CommandRoute, ...] = (
+    command(RecordSupervisors, record_supervisors),
+    command(DecideSupervisors, decide_supervisors),
+)

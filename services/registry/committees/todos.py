@@ -8,7 +8,7 @@ from sqlalchemy import Connection
 from chassis.features import ListedTodos
 from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
-from contracts.todos import Todo, TodoKind
+from contracts.todos import TO_CONFIRM_ENDING, Todo, TodoKind
 from contracts.vocabulary import Role
 from services.registry.committees.appraisals import APPRAISAL_NOTICE, find_appraisal_due_day
 from services.registry.committees.authority import DISTRICT
@@ -101,7 +101,19 @@ def _find_endings(connection: Connection, _principal: Principal, _now: datetime)
             )
 
 
+def _find_waiting_supervisors(
+    connection: Connection, _principal: Principal, _now: datetime
+) -> Iterator[Todo]:
+    for each in list_committees(connection):
+        if since := each.supervisors and each.supervisors.waiting and each.supervisors.waiting.recorded_at:
+            code, due_at = each.community, since + TO_CONFIRM_ENDING
+            yield build_todo(
+                TodoKind.SEAT_ENDING, code, since, key=f"supervisors:{code}", community=code, due_at=due_at
+            )
+
+
 TODOS = (
+    ListedTodos((TodoKind.SEAT_ENDING,), DISTRICT, _find_waiting_supervisors),
     ListedTodos((TodoKind.COMMITTEE_ENDING,), DISTRICT, _find_endings),
     ListedTodos((TodoKind.COMMITTEE_HANDOVER,), (Role.COMMITTEE,), _find_handovers),
     ListedTodos(

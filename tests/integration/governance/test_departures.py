@@ -155,8 +155,9 @@ def test_a_dead_representative_is_flagged_and_cannot_be_signed_in(database):
 def test_the_committee_hears_that_a_representative_whom_it_removed_has_not_died(database):
     room, (member, *_) = Room(database), meeting.PEOPLE
     meeting.register(room, member)
+    room.later(days=2)
     change(database, member, Change.DEATH)
-    meeting.keep(database, representatives.RemoveRepresentative, person_id=member)
+    assert meeting.keep(database, representatives.RemoveRepresentative, person_id=member)["members"] == []
     change(database, member, Change.DEATH_UNDONE, "c01")
     assert told(database) == [("register", False), ("register", True)]
 

@@ -6,6 +6,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
+from msgspec.structs import replace
 
 from chassis.data.clock import set_offset
 from chassis.data.engine import Database
@@ -18,8 +19,11 @@ from contracts.governance.views.assemblies import AssemblyRecord, AssemblyView, 
 from contracts.governance.views.elections import Office
 from contracts.governance.views.rules import Counts, Electorate
 from contracts.registry.views.people import AdultResident, RollPreview
+from contracts.todo_queries import ListGovernanceTodos
+from contracts.todos import TodoKind
 from services.governance.assembly import queries
 from services.governance.service import COMMANDS
+from services.todos import list_todos
 from tests.integration.governance.asking import ask
 from tests.integration.governance.assembly.test_assembly_store import ASSEMBLY, Room
 from tests.support import electing
@@ -167,7 +171,10 @@ def test_a_changed_register_counts_after_a_correction_and_a_new_sitting_begins_e
     room.later(days=11)
     sign_in(room, *PEOPLE[:2])
     register(room, *PEOPLE[3:5])
-    former = keep(room.database, keeps.RemoveRepresentative, person_id=PEOPLE[0])["former"]
+    keep(room.database, keeps.RemoveRepresentative, person_id=PEOPLE[0])
+    former = keep(room.database, keeps.DecideRemovals, CLERK, person_ids=(PEOPLE[0],), confirmed=True)[
+        "former"
+    ]
     assert ([each["person_id"] for each in former], seen(room).counts.m) == ([str(PEOPLE[0])], 3)
     room.ask(asks.CorrectEntitled, counts=Counts())
     assert (seen(room).counts.m, seen(room).present, record(room).signed_in) == (4, 1, (PEOPLE[1],))
@@ -185,6 +192,34 @@ def test_minutes_keep_their_versions_and_stay_with_the_communitys_staff(room: Ro
     for who in (OTHER_COMMITTEE, RESIDENT, DISPATCHER):
         with pytest.raises(Forbidden):
             record(room, who)
+
+
+def test_one_person_does_not_remove_representatives(room: Room) -> None:
+    def decide(who: Principal, *people: UUID, confirmed: bool = True) -> dict[str, Any]:
+        return keep(room.database, keeps.DecideRemovals, who, person_ids=people, confirmed=confirmed)
+
+    def count_todos() -> int:
+        asked = ListGovernanceTodos(kinds=(TodoKind.SEAT_ENDING,), limit=9)
+        return len(list_todos(room.database, CLERK, asked).items)
+
+    register(room, *PEOPLE[:3])
+    room.later(days=1)
+    for each in (*PEOPLE[:3], PEOPLE[0]):
+        assert keep(room.database, keeps.RemoveRepresentative, person_id=each)["former"] == []
+    assert (decide(COMMITTEE, PEOPLE[0])["code"], count_todos()) == ("forbidden", 1)
+    assert decide(RESIDENT, PEOPLE[0])["code"] == "forbidden"
+    assert decide(OTHER_COMMITTEE, PEOPLE[0])["code"] == "conflict"
+    decide(COMMITTEE, PEOPLE[2], confirmed=False)
+    assert decide(CLERK, *PEOPLE[:3])["code"] == "conflict"
+    assert [each["person_id"] for each in decide(CLERK, *PEOPLE[:2])["members"]] == [str(PEOPLE[2])]
+    assert count_todos() == 0
+
+
+def test_a_slip_in_the_register_is_taken_back_alone_only_by_its_author(room: Room) -> None:
+    register(room, PEOPLE[0])
+    colleague = replace(COMMITTEE, subject=str(uuid4()))
+    assert keep(room.database, keeps.RemoveRepresentative, colleague, person_id=PEOPLE[0])["former"] == []
+    assert keep(room.database, keeps.RemoveRepresentative, person_id=PEOPLE[0])["members"] == []
 
 
 def test_the_committee_alone_keeps_its_own_register_of_adult_residents(database: Database) -> None:

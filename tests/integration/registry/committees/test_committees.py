@@ -15,6 +15,7 @@ from contracts.governance.events import CommitteeElected, ElectedMember
 from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.commands.committees import (
     DecideEndOfPost,
+    DecideSupervisors,
     EndPost,
     RecordHandoverItem,
     RecordSupervisors,
@@ -396,9 +397,50 @@ def test_a_committee_cannot_dismiss_its_supervisors_without_a_later_assembly(c02
     assert c02.supervise(4, 5, 6) is c02.supervise(3, 5, 6) is None
     assert c02.supervise(2, 5, 6, is_certified=True) == "assembly_id"
     assert c02.supervise(2, 5, 6, assembly_id=uuid4(), held_at=NOW - timedelta(days=9)) == "assembly_id"
-    assert c02.supervise(2, 5, 6, is_certified=True, by=DISPATCHER) is None
-    assert c02.supervise(1, 5, 6, assembly_id=uuid4(), held_at=NOW + timedelta(days=9)) is None
-    assert c02.told("supervisor_replaced") == [[c02.people[each]] for each in (4, 3, 2)]
+    assert c02.told("supervisor_replaced") == [[c02.people[4]]]
+
+
+def decide_list(c02, by, *, confirmed=True):
+    command = DecideSupervisors(command_id=uuid4(), community="c02", confirmed=confirmed)
+    return do(c02.database, command, by=by)[0].get("code")
+
+
+def count_waiting_lists(c02):
+    asked = ListRegistryTodos(kinds=(TodoKind.SEAT_ENDING,), limit=9)
+    return len(list_todos(c02.database, DISPATCHER, asked).items)
+
+
+def test_one_person_does_not_replace_supervisors(c02):
+    c02.supervise(4, 5, 6)
+    assert c02.supervise(3, 5, 6, by=DISPATCHER) is None
+    (waiting,) = queries.list_terms(c02.database, DISPATCHER, asks.ListTerms()).waiting_supervisors
+    assert (waiting.names[0], waiting.may_confirm, count_waiting_lists(c02)) == (NAMES[3], False, 1)
+    assert decide_list(c02, DISPATCHER) == decide_list(c02, COMMITTEE, confirmed=False) == "forbidden"
+    assert (c02.supervise(2, 5, 6), c02.unit().supervisors.names) == ("conflict", NAMES[4:7])
+    assert (decide_list(c02, DISPATCHER, confirmed=False), decide_list(c02, DISPATCHER)) == (None, "conflict")
+    c02.wait(1)
+    assert c02.supervise(1, 2, 3, assembly_id=uuid4(), held_at=NOW + timedelta(days=1)) is None
+    assert c02.unit().supervisors.names == NAMES[4:7]
+    assert decide_list(c02, DISPATCHER) is None
+    assert (c02.unit().supervisors.names, count_waiting_lists(c02)) == (NAMES[1:4], 0)
+
+
+@pytest.mark.parametrize("members", [(4, 5, 3), (5, 4, 6)], ids=["a member", "the chair"])
+def test_adding_a_supervisor_does_not_make_the_others_ones_own_slip(c02, members):
+    c02.supervise(4, 5, 6)
+    c02.wait(1)
+    c02.supervise(4, 5, 6, 2)
+    c02.supervise(4, 5, 6, 3)
+    assert (c02.unit().supervisors.names[3], count_waiting_lists(c02)) == (NAMES[3], 0)
+    c02.supervise(*members)
+    assert (c02.unit().supervisors.names[:3], count_waiting_lists(c02)) == (NAMES[4:7], 1)
+
+
+def test_a_waiting_list_of_the_new_term_begins_with_it_and_without_its_winners(c02):
+    c02.supervise(4, 5, 6, held_at=NOW - timedelta(days=9), by=DISPATCHER)
+    c02.supervise(0, 1, 2, 3, assembly_id=uuid4(), held_at=NOW + timedelta(days=1))
+    c02.elect(director=[0])
+    assert (c02.unit().supervisors.names, count_waiting_lists(c02)) == (NAMES[1:4], 0)
 
 
 def test_a_supervisor_who_is_elected_stops_supervising(c02):

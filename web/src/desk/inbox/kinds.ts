@@ -159,6 +159,7 @@ export const KINDS: Record<TodoKind, Kind> = {
   },
   committee_handover: { icon: Stamp, chip: 'decisions', page: within('/office/') },
   committee_ending: { icon: Stamp, chip: 'decisions', page: within('/office/') },
+  seat_ending: { icon: Users, chip: 'decisions', page: at('/desk/organisation#committees') },
   committee_supervisors: { icon: Users, chip: 'decisions', page: at('/desk/organisation#committees') },
   committee_appraisal: {
     icon: ListChecks,

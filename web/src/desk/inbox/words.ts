@@ -171,6 +171,11 @@ const zh = {
       what: '一名居委会成员的职务终止已登记，须由另一人核对确认。是您登记的，请督促同事或监督委员会办理。',
       action: '去核对',
     },
+    seat_ending: {
+      name: '确认名单变动',
+      what: '更换监督委员会成员或移出居民代表，须由登记人以外的人确认。',
+      action: '去核对',
+    },
     setup: { name: '开通', what: '开通还有步骤没有完成。', action: '继续开通' },
     vacant_centre: { name: '服务中心空缺', what: '这个社区的服务中心没有人，申请和回访无人办理。', action: '安排人员' },
     parked: { name: '搁置的消息', what: '有系统消息处理失败，请查看原因后重试。', action: '查看消息' },
@@ -419,6 +424,11 @@ const en: typeof zh = {
     committee_ending: {
       name: 'End of a post',
       what: 'The end of a committee member’s post waits for a second person. If you recorded it, ask a colleague or a supervisor.',
+      action: 'Check it',
+    },
+    seat_ending: {
+      name: 'End of a seat',
+      what: 'Supervisors or representatives are to lose their seats. Somebody who did not record it has to confirm it.',
       action: 'Check it',
     },
     setup: { name: 'Going live', what: 'Some steps of going live are unfinished.', action: 'Continue' },

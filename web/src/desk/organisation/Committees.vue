@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useQuery } from '../../api/query'
+import { useAction } from '../../api/action'
+import { api } from '../../api/client'
+import { refreshAll, useQuery } from '../../api/query'
 import type { TermView } from '../../api/types'
 import DepartureTag from '../../decisions/departures/DepartureTag.vue'
 import { t as departureWords } from '../../decisions/departures/words'
@@ -9,6 +11,8 @@ import OfficePanel from '../../elections/office/OfficePanel.vue'
 import { describeDeadline, openItemCount } from '../../elections/office/term'
 import { t as office } from '../../elections/office/words'
 import { account, hasRole, isOffered } from '../../session/session'
+import { formatFullDate } from '../../time/format'
+import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Fold from '../../ui/Fold.vue'
 import Listing from '../../ui/Listing.vue'
 import Tag from '../../ui/Tag.vue'
@@ -16,6 +20,7 @@ import { nameOf } from '../../words/words'
 import { useBrowsedCommunity } from '../browsedCommunity'
 import Appraisals from '../decisions/appraisal/Appraisals.vue'
 import { t as appraisalWords } from '../decisions/appraisal/words'
+import WaitingRemovals from '../decisions/assembly/WaitingRemovals.vue'
 import Supervisors from './Supervisors.vue'
 import { t } from './words'
 
@@ -34,10 +39,29 @@ const communityCode = computed({
   set: code => (selectedCode.value = browsed.value = code),
 })
 const terms = computed(() => allTerms.value.filter(each => each.community === communityCode.value))
+const sending = useAction()
+const decide = (community: string, confirmed: boolean) =>
+  sending.run(() => api.post('/committee-terms/supervisors/decision', { community, confirmed }).finally(refreshAll))
 </script>
 
 <template>
   <div class="stack committees">
+    <WaitingRemovals v-if="hasRole('committee') || hasRole('clerk')" />
+    <section v-for="list in termsQuery.data.value?.waiting_supervisors" :key="list.community" class="card">
+      <h2>{{ nameOfCode(list.community) }}</h2>
+      <p>{{ t.committees.listWaits }}</p>
+      <p>{{ list.names.join(' · ') }}</p>
+      <a :href="`/public/assemblies/${list.assembly_id}`" target="_blank">
+        {{ t.committees.chosenOn(formatFullDate(list.chosen_on)) }}
+      </a>
+      <p v-if="isDistrict" class="wrap">
+        <button v-if="list.may_confirm" type="button" class="button" @click="decide(list.community, true)">
+          {{ t.committees.confirmList }}
+        </button>
+        <button type="button" class="button" @click="decide(list.community, false)">{{ office.rejectEnding }}</button>
+      </p>
+    </section>
+    <ErrorMessage :error="sending.error" />
     <section v-if="unfinished.length" class="card">
       <h2>{{ t.committees.unfinished }}</h2>
       <ul class="rows">

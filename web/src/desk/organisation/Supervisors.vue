@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { useQuery } from '../../api/query'
+import { refreshAll, useQuery } from '../../api/query'
 import { t as office } from '../../elections/office/words'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
@@ -14,9 +14,9 @@ const chartQuery = useQuery(() => '/organisation')
 const supervisors = computed(() => chartQuery.data.value?.items.find(({ code }) => code === community)?.supervisors)
 const isRecording = ref(false)
 
-async function onSaved() {
+function onSaved() {
   isRecording.value = false
-  await chartQuery.refresh()
+  refreshAll()
 }
 </script>
 

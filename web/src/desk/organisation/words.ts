@@ -25,6 +25,8 @@ const zh = {
     assembly: '推选他们的会议',
     membersHow: (fewest: number, most: number): string => `请列出全部成员，${fewest}至${most}人，主任排在最前。`,
     addMember: '添加成员',
+    listWaits: '这份监督委员会新名单须由区里登记人以外的调度员或督查员确认，确认前原成员继续任职。',
+    confirmList: '属实，更换名单',
     remove: '移除',
   },
   save: '保存',
@@ -263,6 +265,9 @@ const en: typeof zh = {
     assembly: 'The assembly that chose them',
     membersHow: (fewest, most) => `List all ${fewest} to ${most} members, the chair first.`,
     addMember: 'Add a member',
+    listWaits:
+      'The present supervisors serve until a dispatcher or inspector who did not record this list confirms it.',
+    confirmList: 'It is true: replace the list',
     remove: 'Remove',
   },
   save: 'Save',

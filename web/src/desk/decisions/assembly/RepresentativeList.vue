@@ -15,6 +15,7 @@ import Listing from '../../../ui/Listing.vue'
 import './assembly.css'
 import { countMembers, readRegister } from './entitled'
 import { useNames } from './names'
+import WaitingRemovals from './WaitingRemovals.vue'
 
 // Edits the register of representatives (居民代表名册).
 
@@ -56,6 +57,7 @@ function removeMember(person_id: string) {
     </label>
     <PersonField :label="t.addByName" :pick="({ account }) => addMember(account)" />
     <ErrorMessage :error="sending.error || names.error()" />
+    <WaitingRemovals />
     <ol class="attendees">
       <li v-for="member in register.members" :key="member.person_id">
         <span>
@@ -65,7 +67,9 @@ function removeMember(person_id: string) {
           <DepartureTag :departure="register.departures?.[member.person_id]" />
           <small class="soft">{{ seatLabel(member) }} · {{ names.home(member.person_id) }}</small>
         </span>
+        <small v-if="member.leaving_by" class="soft">{{ t.removalWaits }}</small>
         <button
+          v-else
           type="button"
           class="button plain"
           :aria-label="t.removeNamed(names.name(member.person_id))"
