@@ -261,6 +261,7 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "give_notice": ("公告", "Announce"),
             "open": ("开始投票", "Open"),
             "extend": ("延长投票", "Extend"),
+            "end_online": ("结束线上投票", "End online voting"),
             "close": ("结束投票", "Close"),
             "begin_count": ("开始计票", "Begin the count"),
             "finish_count": ("完成计票", "Finish the count"),
