@@ -67,6 +67,8 @@ const GROUPS = {
     'case/course.ts',
     'danger/advice.ts',
     'danger/state.ts',
+    'decisions/actions.ts',
+    'desk/money.ts',
     'district/caseTitle.ts',
     'district/names.ts',
     'lib/folding.ts',
