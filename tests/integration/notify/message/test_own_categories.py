@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from contracts.categories import Traits
+from contracts.categories import Flag, Traits
 from contracts.intake import events as intake
 from contracts.notify.queries import ListMessages
 from contracts.procedures import UNRESTRICTED, Procedure, Restriction
@@ -14,7 +14,7 @@ from services.notify.message.queries import list_messages
 from tests.integration.notify.message.test_telling import ACCOUNTS, LAMP, hear
 from tests.unit.notify.builders import NUMBER, REPORTER, an_event
 
-BICYCLES = replace(LAMP, name_zh="共享单车", traits=Traits(meaning=2))
+BICYCLES = replace(LAMP, name_zh="共享单车", traits=Traits(meaning=2, flags=(Flag.PUBLISHABLE,)))
 
 
 def tell(database: Database, *categories: Any, **case: Any) -> str:
