@@ -1,1 +1,0 @@
-var e=({lacks:e,not_before:t})=>!(e!=null&&e.length)&&!t,t=(t,n,r)=>!!(t!=null&&t.some(t=>{var i;return t.step===n&&e(t)&&(!r||(((i=t.only)==null?void 0:i.includes(r))??!0))})),n=({open_steps:e},t)=>!!(e!=null&&e.includes(t));export{n,e as r,t};

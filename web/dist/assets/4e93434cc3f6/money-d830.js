@@ -1,1 +1,0 @@
-var e=new Intl.NumberFormat(`en`,{minimumFractionDigits:2}),t=t=>e.format(t/100);export{t};
