@@ -211,7 +211,8 @@ def _find_circles(principal: Principal, case: Case) -> frozenset[Readers]:
         for each in get_record(case).persons
     ):
         return AS_REPORTER
-    if is_staff_for(principal, case.access_scope) and principal.has(*case.restriction.rules.reads):
+    readers = case.restriction_for(principal.account).rules.reads
+    if is_staff_for(principal, case.access_scope) and principal.has(*readers):
         return AS_STAFF
     return AS_REPORTER if find_department_disclosure(principal, case) is None else AS_HANDLER
 

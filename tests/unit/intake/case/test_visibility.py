@@ -4,6 +4,7 @@ import msgspec
 import pytest
 
 from chassis.principal import Principal
+from contracts.intake.commands.corrections import ResumeTriage
 from contracts.intake.views.cases import Attempt, CaseView, Channel
 from contracts.intake.views.mediation import Mediation
 from contracts.intake.views.proceedings import CasePerson, CaseProceeding, PersonPart
@@ -17,6 +18,7 @@ from services.intake.case.lifecycle.time_limits import start_wait
 from services.intake.case.model import case as model
 from services.intake.case.model import values
 from services.intake.case.model.case import Case
+from services.intake.case.model.privacy import Privacy
 from services.intake.case.model.states import By, State
 from services.intake.case.model.values import Document, Stage
 from services.intake.case.queries import views
@@ -258,3 +260,13 @@ def test_a_new_field_is_in_no_view_until_it_has_readers(monkeypatch, access):
     assert build_view(case, RESIDENT, whole, CaseExtras()).diary == ""
     monkeypatch.setattr(fields, "ADDRESS", (*fields.ADDRESS, "diary"))
     assert build_view(case, RESIDENT, whole, CaseExtras()).diary == "她的日记"
+
+
+def test_the_clerk_who_took_an_unread_report_reads_the_staffs_notes_on_it():
+    case = a_case(
+        state=State.AWAITING_REPORTER, category=None, privacy=Privacy(unread=True, taken_by=CLERK.account)
+    )
+    resume = ResumeTriage(command_id=an_id("resume"), case_id=case.case_id, reason="问错了，不必再等答复。")
+    step = triage.resume_triage(case, resume, DISPATCHER, now=NOW)
+    [entry] = build_timeline_view(step.case, step.entries, WHOLE, CLERK)
+    assert entry.detail["reason"] == resume.reason
