@@ -47,17 +47,18 @@ def watch_a_case_close(page: Page, trail: Trail) -> dict[str, Any]:
     before, steps = count(), page.locator(".here").all_inner_texts()
     case_id = trail.report(text=TEXT)
     eventually(page.locator(".here").all_inner_texts, lambda now: now != steps, HEARS_WITHIN_S)
+    # The map names only places with open cases.
+    page.locator(".district .name:visible").first.wait_for()
+    for size in (SMALL_DESK, LARGE):
+        resize(page, size)
+        eventually(lambda: page.evaluate(OVERLAPPING_LABELS), lambda texts: not texts)
+    assert page.locator("main").evaluate("main => main.scrollHeight <= main.clientHeight")
     trail.checked(case_id)
     trail.take(RESIDENT, case_id, "visits/satisfied", {"resolved": True, "score": 4, "channel": "app"})
     trail.take("archivist", case_id, "archive")
     # The page pauses between two readings of its results, and the longer the slower the server is.
     eventually(count, lambda now: now > before)
 
-    page.locator(".district .name:visible").first.wait_for()
-    for size in (SMALL_DESK, LARGE):
-        resize(page, size)
-        eventually(lambda: page.evaluate(OVERLAPPING_LABELS), lambda texts: not texts)
-    assert page.locator("main").evaluate("main => main.scrollHeight <= main.clientHeight")
     closed.click()
     expect(page.locator("main")).to_contain_text("这段时间结案的案件", timeout=WAIT_MS)
     page.locator(".results a").first.wait_for()
