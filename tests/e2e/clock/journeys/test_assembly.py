@@ -169,6 +169,7 @@ def test_an_assembly_decides_what_was_heard_and_hands_it_to_the_bureau(
     assembly = "/assemblies/" + page.url.partition("#assembly-")[2]
 
     people.pass_days(12)
+    page.reload()
     sign_in_and_open(page, names)
     press(page, "登记举手表决")
     hands = {"同意人数": "2", "反对人数": "4", "弃权人数": "0", "负责单位": "区教育局"}
