@@ -30,7 +30,13 @@ async function send() {
 
 <template>
   <Listing :query="agendaQuery" :empty="!options.length" :empty-text="t.noMeeting">
-    <AppForm :form="form" :action="send" :submit-label="t.save" :disabled="!form.values.meeting_id">
+    <AppForm
+      v-if="options.length"
+      :form="form"
+      :action="send"
+      :submit-label="t.save"
+      :disabled="!form.values.meeting_id"
+    >
       <ChoiceField
         v-model="form.values.meeting_id"
         name="meeting_id"
