@@ -44,7 +44,7 @@ const zh = {
     '辞职或不能继续履职的，登记后须由本人、监督委员会成员或区里的另一人确认，其居委会权限才终止。在桥头表决通过的罢免，确认结果时自动生效，不必登记。',
   reason: '原因',
   ending: (reason: string, day: string): string =>
-    `已登记职务终止：${reason}。须由登记人以外的监督委员会成员、区里的人员或本人在${day}前确认，确认前继续任职。`,
+    `已登记职务终止，原因是“${reason}”。须由登记人以外的监督委员会成员、区里的人员或本人在${day}前确认，确认前继续任职。`,
   checkEnding: '核对结果',
   confirmEnding: '属实，职务立即终止',
   rejectEnding: '不属实，撤销这项登记',
@@ -142,7 +142,7 @@ const en: typeof zh = {
     'For a member who has resigned or cannot serve. Their rights end once they, a supervisor or somebody else at the district confirms it. A recall in Qiaotou ends the post by itself when it is certified.',
   reason: 'Reason',
   ending: (reason, day) =>
-    `The end of this post is recorded: ${reason}. A second person confirms it by ${day}: a supervisor, the district or the member. Until then the member serves.`,
+    `The end of this post is recorded, for this reason: “${reason}”. A second person confirms it by ${day}: a supervisor, the district or the member. Until then the member serves.`,
   checkEnding: 'What you found',
   confirmEnding: 'It is true: end the post now',
   rejectEnding: 'It is not true: drop the record',
