@@ -26,8 +26,8 @@ export async function loadCopy<Value>(address: string): Promise<Copy<Value> | un
   return undefined
 }
 
-export async function saveCopy(address: string, answer: unknown): Promise<void> {
-  if (!signedOut.value && !isLocked.value) await saveLocal(storageKey(address), { answer, at: Date.now() })
+export async function saveCopy(address: string, answer: unknown, at = Date.now()): Promise<void> {
+  if (!signedOut.value && !isLocked.value) await saveLocal(storageKey(address), { answer, at })
 }
 
 export const dropCopy = (address: string): Promise<void> => saveLocal(storageKey(address), undefined)

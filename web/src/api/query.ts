@@ -126,8 +126,9 @@ export function useCustomQuery<Address extends string, Value>(
       if (current !== address() || requestId < lastResponseId) return
       lastResponseId = requestId
       set(result)
+      const receivedAt = at.value
       const copy = typeof stored === 'function' ? await stored(result) : stored && result
-      if (copy) await saveCopy(current, copy)
+      if (copy) await saveCopy(current, copy, receivedAt)
     } catch (cause) {
       if (requestId < lastResponseId) return
       // Drop data that the user has lost access to.

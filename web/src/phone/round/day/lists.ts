@@ -70,7 +70,9 @@ export function listChangesSince(name: ListName): Entry[] {
 export async function loadStoredLists(): Promise<void> {
   const owner = callerId()
   const copies = await Promise.all(ownLists().map(async name => [name, await loadCopy(DAY_LISTS[name])] as const))
-  if (owner === callerId()) for (const [name, copy] of copies) keepIfNewer(name, copy)
+  if (owner !== callerId()) return
+  // A copy lacks the private matters' words, so it must not replace the answer that it was made from.
+  for (const [name, copy] of copies) if (copy?.at !== known.get(name)?.at) keepIfNewer(name, copy)
 }
 
 function useList(name: ListName): Query<unknown> {
