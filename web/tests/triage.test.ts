@@ -268,9 +268,10 @@ test('a merge of ticked reports warns of another community', async () => {
   expect(merged()).toEqual([])
 })
 
-test('a decision that the server refuses comes back to the top with its reason', async () => {
+test('a decision that the server refuses comes back to the top of its group with its reason', async () => {
   onTestFinished(() => refusals.clear())
-  const list = showTodos(Triage, { todos: [], reports: [report('a', 1), report('b', 2)] })
+  // Neither is due today, whatever the time of day.
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 25), report('b', 26)] })
   await list.opens('a')
   await pressKeys('j', '1')
   sendDueDecisions(true)
