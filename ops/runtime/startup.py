@@ -115,6 +115,8 @@ class Startup:
         stage = self._display.stage
         with stage(f"Migrating {len(DATABASES)} databases"):
             servers.databases.create()
+            if self._mode == PRODUCTION and servers.postgres is None:
+                production.check_database_settings(servers.databases)
             migrate(servers)
             clear_ballots.seal(self._cell, servers, mode=self._mode)
         with stage("Loading reference data, issuing tokens to departments"):

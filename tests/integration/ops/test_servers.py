@@ -14,9 +14,13 @@ from contracts import naming, topology
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.program import RunningProgram
+from ops.runtime.display import Display
+from ops.runtime.production import check_database_settings
+from ops.runtime.startup import Startup
 from ops.servers.databases import Databases, check_sessions
 from ops.servers.postgres import PostgresServer
 from ops.servers.rabbitmq import RabbitNode
+from ops.servers.servers import Servers, save_servers
 from ops.waiting import wait_until
 from tests.support.servers import connect, end, remove, temporary_cell
 
@@ -168,3 +172,51 @@ def test_a_queue_is_empty_when_a_test_begins(rabbitmq: RabbitNode) -> None:
             connection.channel().queue_declare(naming.name_reply_queue("CGJ"), passive=True).message_count
             == 0
         )
+
+
+@pytest.mark.parametrize(
+    ("setting", "value", "needed"),
+    [
+        ("log_error_verbosity", "default", "terse"),
+        ("log_statement", "mod", "none"),
+        ("log_min_duration_statement", "1s", "-1"),
+        ("synchronous_commit", "off", "on"),
+    ],
+)
+def test_a_server_that_would_log_or_lose_reports_is_refused_with_the_remedy(
+    databases: Databases, setting: str, value: str, needed: str
+) -> None:
+    role = databases.name("intake")
+    with databases.connect() as connection:
+        connection.execute(f"ALTER ROLE {role} SET {setting} = '{value}'".encode())
+        try:
+            with pytest.raises(OperatorError, match=f"ALTER SYSTEM SET {setting} = '{needed}';"):
+                check_database_settings(databases)
+        finally:
+            connection.execute(f"ALTER ROLE {role} RESET {setting}".encode())
+
+
+def test_a_production_cell_migrates_nothing_on_a_server_that_is_not_durable(
+    postgres: PostgresServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("DATABASE_URL", postgres.url)
+    monkeypatch.setenv("AMQP_URI", "amqp://127.0.0.1:1")
+    cell = Cell(tmp_path / "careless")
+    save_servers(cell)
+    with pytest.raises(OperatorError, match="ALTER SYSTEM SET fsync = 'on';"):
+        Startup(cell, Display(quiet=True), mode="production").prepare_databases(Servers(cell))
+    assert Servers(cell).databases.list_pending("registry")
+
+
+def test_the_settings_of_a_cells_own_server_are_safe() -> None:
+    folder, cell = temporary_cell()
+    server = PostgresServer(cell)
+    running = RunningProgram(server.prepare(), cell.logs / "postgres.log")
+    try:
+        server.wait(running.check)
+        durable = Databases(cell, server.url)
+        durable.create()
+        check_database_settings(durable)
+    finally:
+        end(running, signal.SIGQUIT)
+        remove(folder)
