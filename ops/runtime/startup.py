@@ -3,7 +3,8 @@
 import os
 import shutil
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -74,8 +75,12 @@ class Startup:
             programs = [*servers.programs(), *ours, *build_upkeep_programs(self._cell)]
             self._supervisor.start(programs)
             self._supervisor.launch([program.name for program in programs if program.name in SERVER_PROGRAMS])
-        self._start_databases(servers)
-        self.wait_for_broker(servers)
+        with self._display.stage("Starting PostgreSQL"):
+            if servers.postgres is not None:
+                servers.postgres.wait(self._make_startup_check("postgres"))
+        with keep_copy_while_migrating(servers, self._display):
+            self.prepare_databases(servers)
+            self.wait_for_broker(servers)
         self.start_applications(servers)
 
     def start_applications(self, servers: Servers) -> None:
@@ -103,12 +108,6 @@ class Startup:
             listener.check_port()
         if taken := self._cell.replace_taken_ports():
             self._display.warning(f"Chose new ports for {', '.join(taken)}: other programs use the old ones.")
-
-    def _start_databases(self, servers: Servers) -> None:
-        with self._display.stage("Starting PostgreSQL"):
-            if servers.postgres is not None:
-                servers.postgres.wait(self._make_startup_check("postgres"))
-        self.prepare_databases(servers)
 
     def prepare_databases(self, servers: Servers) -> None:
         """Create, migrate and seed the databases. Raises: OperatorError."""
@@ -171,6 +170,29 @@ class Startup:
         path = self._cell.logs / f"{name}.log"
         lines = path.read_text(errors="replace").splitlines()[-25:] if path.exists() else []
         return "\n".join([*lines, f"(from {path})"])
+
+
+@contextmanager
+def keep_copy_while_migrating(servers: Servers, display: Display) -> Iterator[None]:
+    """Copy the databases of an earlier version, and put the copy back if the block fails.
+
+    Raises: OperatorError if the disk has no room for it.
+    """
+    databases = servers.databases
+    if servers.postgres is None or not databases.is_outdated():
+        yield
+        return
+    with display.stage("Copying the databases"):
+        database_copies.check_room(databases, servers.postgres.data)
+        database_copies.create(databases)
+    try:
+        yield
+    except BaseException:
+        database_copies.restore(databases)
+        display.warning(
+            "The data is as before. Repair the cause and try again, or start the earlier version."
+        )
+        raise
 
 
 def build_upkeep_programs(cell: Cell) -> list[Program]:

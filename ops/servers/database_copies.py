@@ -4,16 +4,27 @@ It lasts only while no work is accepted, so it never holds a ballot or a person 
 Databases change their names in one transaction, so an interrupted step leaves a whole set under each name.
 """
 
+import shutil
+from pathlib import Path
+
 import psycopg
 from psycopg.sql import SQL, Identifier
 
 from ops.cell import DATABASES, SERVICES
+from ops.errors import OperatorError
 from ops.servers.databases import Databases
 
 _COPIES = {service: f"before_upgrade_{service}" for service in DATABASES}
 _DISCARDED = {service: f"discarded_{service}" for service in DATABASES}
 # The template and the old name must be free of sessions; this waits up to ten seconds for each to end.
 _DISCONNECT = "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE datname = ANY(%s)"
+
+
+def check_room(databases: Databases, data: Path) -> None:
+    """Check the room for the copy, and for migrations that rewrite tables. Raises: OperatorError."""
+    needed = 2 * sum(map(databases.size, DATABASES))
+    if shutil.disk_usage(data).free < needed:
+        raise OperatorError(f"Migrating needs {needed // 2**20} MB free in {data}. Make room, and try again.")
 
 
 def create(databases: Databases) -> None:

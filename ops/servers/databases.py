@@ -83,6 +83,16 @@ class Databases:
             )
             return found.fetchone() is not None
 
+    def is_outdated(self) -> bool:
+        """Return whether all databases exist, and any of them needs a migration. Raises: OperatorError."""
+        with self.connect() as connection:
+            existing = {name for (name,) in connection.execute("SELECT datname FROM pg_database")}
+        if not existing.issuperset(map(self.name, DATABASES)):
+            return False
+        # The roles need their present passwords.
+        self.create()
+        return any(map(self.list_pending, DATABASES))
+
     def size(self, service: str) -> int:
         """Return the size of a database in bytes."""
         with self.connect() as connection:

@@ -3,7 +3,6 @@
 Supervisor, PostgreSQL and RabbitMQ keep running, so departments keep their queues and systemd its service.
 """
 
-import shutil
 import signal
 import time
 from importlib import import_module
@@ -91,10 +90,7 @@ def _check_new_code(servers: Servers, display: Display, *, needs_copy: bool) -> 
     with display.stage("Checking the new code and the disk"):
         run_module((__name__,), {})
         if needs_copy and servers.postgres is not None:
-            # The copy, and as much again for migrations that rewrite their tables.
-            needed = 2 * sum(map(servers.databases.size, DATABASES))
-            if shutil.disk_usage(servers.postgres.data).free < needed:
-                raise OperatorError(f"It needs {needed // _MIB} MB free in {servers.postgres.data}.")
+            database_copies.check_room(servers.databases, servers.postgres.data)
 
 
 def _go_back(cell: Cell, servers: Servers, commit: str | None, version: str) -> str:

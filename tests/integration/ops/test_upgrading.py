@@ -2,6 +2,9 @@
 
 from collections.abc import Iterator
 from contextlib import closing
+from pathlib import Path
+from types import SimpleNamespace
+from typing import cast
 
 import psycopg
 import pytest
@@ -10,9 +13,12 @@ from chassis.data.migrate import migrate
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.program import RunningProgram
+from ops.runtime.display import Display
+from ops.runtime.startup import keep_copy_while_migrating
 from ops.servers import database_copies
 from ops.servers.databases import Databases, get_migrations_package
 from ops.servers.postgres import PostgresServer
+from ops.servers.servers import Servers
 from ops.upgrade.postgresql import convert, find_old_programs
 from tests.support.servers import remove, temporary_cell
 
@@ -54,6 +60,29 @@ def test_an_upgrade_that_was_interrupted_still_returns_to_the_first_copy(
     database_copies.create(older)
     database_copies.restore(older)
     assert (older.list_pending(SERVICE), names(postgres)) == (needed, known)
+
+
+def test_a_start_that_fails_after_a_migration_leaves_the_data_of_the_earlier_version(
+    older: Databases, postgres: PostgresServer
+) -> None:
+    needed, known = older.list_pending(SERVICE), names(postgres)
+    servers = cast("Servers", SimpleNamespace(postgres=postgres, databases=older))
+
+    def start() -> None:
+        with keep_copy_while_migrating(servers, Display(quiet=True)):
+            older.migrate(SERVICE)
+            raise OperatorError("The next migration fails.")
+
+    with pytest.raises(OperatorError, match="next migration"):
+        start()
+    assert (older.list_pending(SERVICE), names(postgres)) == (needed, known)
+
+
+def test_a_first_start_copies_nothing(postgres: PostgresServer, tmp_path: Path) -> None:
+    known, new = names(postgres), Databases(Cell(tmp_path / "new"), postgres.url)
+    servers = cast("Servers", SimpleNamespace(postgres=postgres, databases=new))
+    with keep_copy_while_migrating(servers, Display(quiet=True)):
+        assert names(postgres) == known
 
 
 def test_a_database_of_a_newer_version_is_refused_in_a_sentence(older: Databases) -> None:
