@@ -222,7 +222,7 @@ REASONS = {
     "no_number": Text("is not a whole number", "请填写整数"),
     # The calendar
     "year_unpublished": Text(
-        "is not in the installed chinesecalendar; name a file that has it",
+        "has no notice in the package holidays; name a file that has it",
         "还没有这一年的放假安排，请导入文件",
     ),
     "not_one_year": Text(

@@ -16,11 +16,7 @@ from ops.errors import OperatorError
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
 from services.registry.places.calendar.notice import apply_notice, list_changed_days, parse_notice
-from services.registry.places.calendar.published import (
-    build_provisional_year,
-    list_known_years,
-    load_published_year,
-)
+from services.registry.places.calendar.published import build_year, list_known_years, load_published_year
 from services.registry.places.organisation.errors import ReferenceDataError
 
 _MONTHS = 12
@@ -44,7 +40,7 @@ def commands(context: click.Context, folder: Path) -> None:
 
 
 @commands.command()
-@click.option("--year", type=_YEAR, help="One year of the installed chinesecalendar package.")
+@click.option("--year", type=_YEAR, help="One year of the installed holidays package.")
 @click.option(
     "--file",
     "path",
@@ -54,11 +50,11 @@ def commands(context: click.Context, folder: Path) -> None:
 @click.option("--dry-run", is_flag=True, help="Show the days that would change, and save nothing.")
 @click.pass_obj
 def load(calendar: CellCalendar, year: int | None, path: Path | None, *, dry_run: bool) -> None:
-    """Publish calendar years: all that chinesecalendar contains, one of them, or one from a file."""
+    """Publish calendar years: all that the package holidays has, one of them, or one from a file."""
     stored = {each.year: each for each in calendar.years()}
 
     def known(number: int) -> Year:
-        return stored.get(number) or build_provisional_year(number)
+        return stored.get(number) or build_year(number)
 
     years = _select_years(year, path, known)
     if path is not None or dry_run:
@@ -87,7 +83,7 @@ def show(calendar: CellCalendar, year: int | None, *, as_json: bool) -> None:
         for each in found:
             click.echo(_summarise_year(each))
     else:
-        _print_year(found[0] if found else build_provisional_year(year))
+        _print_year(found[0] if found else build_year(year))
 
 
 def _select_years(year: int | None, path: Path | None, known: Callable[[int], Year]) -> list[Year]:

@@ -2,7 +2,6 @@
 
 from typing import Any
 
-import chinese_calendar
 import psycopg
 
 VERSIONS = "SELECT year, version FROM {} ORDER BY year"
@@ -27,5 +26,5 @@ def test_anybody_who_is_signed_in_reads_how_a_year_is_worked(district: Any) -> N
     year = answer.json()
     assert (year["working_days"], year["provisional"]) == (249, False)
     assert ("2012-10-01" in year["holidays"], "2012-09-29" in year["working_weekends"]) == (True, True)
-    assert resident.get(f"/calendar/{max(chinese_calendar.holidays).year + 1}").json()["provisional"] is True
+    assert resident.get("/calendar/2099").json()["provisional"] is True
     assert resident.get("/calendar/1066").json()["code"] == "not_found"

@@ -104,7 +104,7 @@ def test_a_file_settles_its_year(district: District, tmp_path: Path, encoding: s
 @pytest.mark.parametrize(
     ("arguments", "reason"),
     [
-        (("--year", "2030"), "2030 is not in the installed chinesecalendar"),
+        (("--year", "2030"), "2030 has no notice in the package holidays"),
         (("--file", "{notice}", "--year", "2028"), "is of 2027, not of 2028"),
     ],
 )

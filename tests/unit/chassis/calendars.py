@@ -1,14 +1,16 @@
 from collections.abc import Iterator
 from datetime import date, timedelta
 
-import chinese_calendar
+from holidays import country_holidays
 
 from chassis.working_calendar import Calendar, Year
+
+PUBLISHED = country_holidays("CN", years=range(2004, 2027))
 
 
 def published(year: int) -> Year:
     # Days on which people work against the rule of the week, or do not.
-    unusual = [day for day in _days_of(year) if chinese_calendar.is_workday(day) != (day.weekday() < 5)]
+    unusual = [day for day in _days_of(year) if PUBLISHED.is_working_day(day) != (day.weekday() < 5)]
     return Year(
         year=year,
         holidays=tuple(day for day in unusual if day.weekday() < 5),

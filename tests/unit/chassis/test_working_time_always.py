@@ -1,6 +1,5 @@
 from datetime import UTC, date, datetime, timedelta
 
-import chinese_calendar
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -15,7 +14,7 @@ from chassis.working_time import (
     extend_due,
     resume_due,
 )
-from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY
+from tests.unit.chassis.calendars import CHINA, MONDAY_TO_FRIDAY, PUBLISHED
 
 LATE_HOURS = Calendar.of(hours=Hours.parse("20:00-23:59"))
 CALENDARS = st.sampled_from([CHINA, MONDAY_TO_FRIDAY, LATE_HOURS])
@@ -33,7 +32,7 @@ ON_WORKING_TIME = (Unit.WORKING_HOURS, Unit.WORKING_DAYS)
 
 @given(day=DAYS)
 def test_the_same_days_are_worked_as_were_published(day: date) -> None:
-    assert CHINA.is_working_day(day) is chinese_calendar.is_workday(day)
+    assert CHINA.is_working_day(day) is PUBLISHED.is_working_day(day)
 
 
 @given(first=DAYS, length=st.integers(0, 800))

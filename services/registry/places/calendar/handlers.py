@@ -1,6 +1,10 @@
 """Publishes the working days of a year when they are new or have changed."""
 
+from calendar import DECEMBER
 from collections.abc import Iterable
+from datetime import date
+
+from msgspec.structs import replace
 
 from chassis.config import Settings
 from chassis.context import Context
@@ -26,11 +30,20 @@ def fill_year(year: Year, uow: UnitOfWork) -> bool:
     """Publish a year's calendar if none is stored yet, or if it replaces a provisional calendar.
 
     An official calendar is never overwritten, since an operator may have loaded it from the official notice.
+    A provisional one keeps its days in December, which only the next year's notice can have given it.
     """
     known = uow.store(YearStore).get(year.year)
-    if known is not None and not known.value.provisional:
+    if known is None:
+        return publish_year(year, uow)
+    if not known.value.provisional:
         return False
-    return publish_year(year, uow)
+    off = _add_december(year.holidays, known.value.holidays)
+    on = _add_december(year.working_weekends, known.value.working_weekends)
+    return publish_year(replace(year, holidays=off, working_weekends=on), uow)
+
+
+def _add_december(days: Iterable[date], stored: Iterable[date]) -> tuple[date, ...]:
+    return tuple(sorted({*days, *(day for day in stored if day.month == DECEMBER)}))
 
 
 def load_years(database: Database, years: Iterable[Year]) -> list[Year]:

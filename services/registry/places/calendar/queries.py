@@ -11,7 +11,7 @@ from chassis.working_calendar import Calendar, Year
 from chassis.working_time import count_working_days
 from contracts.registry.queries.reference import GetCalendarYear, GetTime
 from contracts.registry.views.reference import CalendarView
-from services.registry.places.calendar.published import build_provisional_year
+from services.registry.places.calendar.published import build_year
 from services.registry.places.calendar.repository import find_working_hours, find_year
 
 _YEARS = range(1949, 2200)
@@ -23,7 +23,7 @@ def get_calendar_year(database: Database, query: GetCalendarYear) -> CalendarVie
     if year not in _YEARS:
         raise NotFound
     with database.reading() as connection:
-        found = find_year(connection, year) or build_provisional_year(year)
+        found = find_year(connection, year) or build_year(year)
         hours = find_working_hours(connection)
     return build_year_view(found, hours=hours)
 

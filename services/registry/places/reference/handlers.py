@@ -34,7 +34,7 @@ from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
 from services.registry.places.calendar.handlers import publish_year
 from services.registry.places.calendar.notice import apply_notice, list_changed_days, parse_notice
-from services.registry.places.calendar.published import build_provisional_year
+from services.registry.places.calendar.published import build_year
 from services.registry.places.calendar.queries import build_year_view
 from services.registry.places.calendar.repository import YearStore, find_working_hours
 from services.registry.places.organisation.category import Category
@@ -47,13 +47,7 @@ from services.registry.places.organisation.version import Definition
 from services.registry.places.organisation.version_repository import Versions, find_last_number, is_due
 from services.registry.places.outlines.formats import has_outlines
 from services.registry.places.outlines.positions import convert_positions
-from services.registry.places.reference import (
-    buildings,
-    change,
-    communities,
-    outline_files,
-    unit_files,
-)
+from services.registry.places.reference import buildings, change, communities, outline_files, unit_files
 from services.registry.places.reference.adding import Tree, find_free_category_code
 from services.registry.places.reference.category_change import iter_trimmed_remits
 from services.registry.places.reference.category_sheets.loading import CATEGORY_SHEET
@@ -214,7 +208,7 @@ def load_year(command: asks.LoadYear, uow: UnitOfWork) -> CalendarView:
 
     def known(number: int) -> Year:
         stored = uow.store(YearStore).get(number)
-        return build_provisional_year(number) if stored is None else stored.value
+        return build_year(number) if stored is None else stored.value
 
     years = apply_notice(notice, known)
     changes = tuple(

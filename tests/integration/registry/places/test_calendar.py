@@ -75,6 +75,16 @@ def test_seeding_settles_a_year_that_was_provisional(database: Database) -> None
     )
 
 
+def test_seeding_keeps_the_december_days_of_a_notice_that_was_loaded_for_the_next_year(
+    database: Database,
+) -> None:
+    off, on = date(2026, 12, 31), date(2026, 12, 26)
+    load_years(database, [Year(year=2026, provisional=True, holidays=(off,), working_weekends=(on,))])
+    seeded(database)
+    year = get_calendar_year(database, GetCalendarYear(year=2026))
+    assert (year.provisional, year.holidays[-1], year.working_weekends[-1]) == (False, off, on)
+
+
 def test_seeding_gives_the_statutory_holidays_to_a_provisional_year_without_any(database: Database) -> None:
     load_years(database, [Year(year=2027, provisional=True)])
     seeded(database)

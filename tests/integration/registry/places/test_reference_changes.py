@@ -331,6 +331,7 @@ def test_each_change_that_comes_into_force_makes_a_version(district: Database) -
     assert (listed.version, [each.name_en for each in listed.items]) == (3, ["last", "now"])
 
 
+@pytest.mark.usefixtures("published_until_2026")
 def test_a_year_is_read_from_a_file_and_counts_once_it_is_loaded(district: Database) -> None:
     content = "日期,是否上班\n2027-01-01,否\n2027-02-20,是\n".encode("gb18030")
     context = Context(principal=OPERATOR, correlation_id="t")

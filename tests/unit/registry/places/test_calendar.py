@@ -1,25 +1,26 @@
 from datetime import date
 
-import chinese_calendar
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from chassis.working_calendar import Calendar, Year
 from services.registry.places.calendar.notice import apply_notice, parse_notice
 from services.registry.places.calendar.published import (
     UnpublishedYearError,
-    build_provisional_year,
     list_known_years,
     load_published_year,
 )
 from services.registry.places.organisation.errors import ReferenceDataError
 
 CALENDAR = Calendar.of(list_known_years())
-pytestmark = pytest.mark.usefixtures("published_until_2026")
-FIRST, LAST = date(2004, 1, 1), date(2026, 12, 31)
 
 
+def test_2027_is_settled_with_the_working_days_of_its_notice() -> None:
+    (year,) = (each for each in list_known_years() if each.year == 2027)
+    assert not year.provisional
+    assert [f"{day:%m-%d}" for day in year.working_weekends] == ["01-31", "02-14", "05-08", "09-26", "10-09"]
+
+
+@pytest.mark.usefixtures("published_until_2026")
 def test_the_years_from_2004_are_settled_and_the_next_ten_are_provisional() -> None:
     known = {each.year: each.provisional for each in list_known_years()}
     assert [year for year, provisional in known.items() if not provisional] == list(range(2004, 2027))
@@ -47,26 +48,15 @@ def test_a_provisional_year_has_the_holidays_that_move(days: tuple[str, ...]) ->
     assert [day for day in days if calendar.is_working_day(date.fromisoformat(day))] == []
 
 
-@pytest.mark.parametrize("year", range(2006, LAST.year + 1))
-def test_the_source_of_provisional_years_agrees_with_the_published_ones(year: int) -> None:
-    provisional, published = build_provisional_year(year), load_published_year(year)
-    assert provisional.holidays == published.holidays
-    assert provisional.working_weekends == published.working_weekends
-
-
-@given(day=st.dates(FIRST, LAST))
-def test_a_day_is_worked_where_the_package_says_so(day: date) -> None:
-    assert CALENDAR.is_working_day(day) is chinese_calendar.is_workday(day)
-
-
 def test_the_national_day_of_2012_is_taken_with_a_saturday_worked_before_it() -> None:
     year = load_published_year(2012)
     assert date(2012, 9, 29) in year.working_weekends
     assert [day.day for day in year.holidays if day.month == 10] == [1, 2, 3, 4, 5]
 
 
+@pytest.mark.usefixtures("published_until_2026")
 def test_a_year_that_nobody_has_published_is_refused() -> None:
-    with pytest.raises(UnpublishedYearError, match="2030 is not in the installed chinesecalendar"):
+    with pytest.raises(UnpublishedYearError, match="2030 has no notice in the package holidays"):
         load_published_year(2030)
 
 

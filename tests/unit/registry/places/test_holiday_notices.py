@@ -1,4 +1,4 @@
-"""The days of the State Council's notices (gov.cn), in their forms, against the package chinesecalendar."""
+"""The days of the State Council's notices (gov.cn), in their forms, against the package holidays."""
 
 import io
 import zipfile
@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from services.registry.places.calendar.notice import apply_notice, list_changed_days, parse_notice
-from services.registry.places.calendar.published import build_provisional_year, load_published_year
+from services.registry.places.calendar.published import build_year, load_published_year
 from services.registry.places.organisation.errors import ReferenceDataError
 
 NOTICES = {
@@ -56,7 +56,7 @@ def loaded(*texts):
     years = {}
     for text in texts:
         notice = parse_notice(text if isinstance(text, bytes) else text.encode())
-        found = apply_notice(notice, lambda number: years.get(number) or build_provisional_year(number))
+        found = apply_notice(notice, lambda number: years.get(number) or build_year(number))
         years.update({each.year: each for each in found})
     return years
 
