@@ -62,10 +62,15 @@ CODES: dict[str, Problem] = {
         "We could not verify who you are; start again, and tell the administrator if it happens twice",
         "未能核实您的身份，请重新登录；仍不行，请告诉本区运维人员",
     ),
-    "no_account": Problem(
+    "no_fresh_sign_in": Problem(
         403,
-        "You have no account here yet; ask the administrator of your district to invite you",
-        "您在本系统还没有账号，请联系本区运维人员开通",
+        "The provider confirmed no fresh sign-in (auth_time); use your password and tell the administrator",
+        "统一身份认证没有证明您刚刚重新登录过（auth_time），请用密码解锁，并告诉本区运维人员",
+    ),
+    "link_needed": Problem(
+        403,
+        "This identity is linked to no account; link yours with its password or your invitation",
+        "这个身份还没有关联账号，请用您的账号密码或邀请链接关联",
     ),
     "own_account_closed": Problem(
         403,

@@ -71,7 +71,6 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     oidc_client_id: str = ""
     oidc_client_secret: str = ""
     oidc_name: str = ""
-    oidc_login_claim: str = "preferred_username"
     speech_url: str = ""
     speech_model: str = ""
     speech_key: str = ""

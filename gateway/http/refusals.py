@@ -36,6 +36,12 @@ class IdentityNotVerified(Refusal):
     code: ClassVar[str] = "identity_not_verified"
 
 
+class NoFreshSignIn(Refusal):
+    """The token for a locked desk has no `auth_time`, or one from before the user was sent to sign in."""
+
+    code: ClassVar[str] = "no_fresh_sign_in"
+
+
 class MissingKey(Refusal):
     """A request that changes something has no Idempotency-Key."""
 

@@ -26,7 +26,7 @@ from joserfc.jwk import KeySetSerialization
 from requests import RequestException
 from requests.adapters import HTTPAdapter
 
-from gateway.http.refusals import IdentityNotVerified, ProviderUnavailable
+from gateway.http.refusals import IdentityNotVerified, NoFreshSignIn, ProviderUnavailable
 from gateway.identity.factors import has_two_factors
 from gateway.identity.settings import ProviderSettings
 from gateway.identity.ticket import Identity, Ticket
@@ -66,7 +66,6 @@ class IdentityProvider:
         monotonic: Callable[[], float] = time.monotonic,
     ) -> None:
         self.name = settings.name
-        self._login_claim = settings.login_claim
         self._client = _OidcClient(settings, monotonic)
         self._slots = BoundedSemaphore(slots)
 
@@ -88,20 +87,22 @@ class IdentityProvider:
         return begun["url"], ticket
 
     def identify(self, ticket: Ticket, code: str) -> Identity:
-        """Exchange a code for the verified identity. Raises: ProviderUnavailable, IdentityNotVerified."""
+        """Exchange a code for the verified identity.
+
+        Raises: ProviderUnavailable, IdentityNotVerified, NoFreshSignIn.
+        """
         with self._reserve_slot():
             token = self._client.fetch_access_token(
                 ticket.redirect_uri, code=code, code_verifier=ticket.verifier
             )
             claims = self._client.verify_claims(token, nonce=ticket.nonce)
-            authenticated_at = claims.get("auth_time")
-            if isinstance(authenticated_at, int | float) and authenticated_at < ticket.authenticated_after:
-                raise OAuthError("login_required")
-            login = claims.get(self._login_claim)
+            if (claims.get("auth_time") or 0) < ticket.authenticated_after:
+                raise NoFreshSignIn
+            name = _find_name(claims) or self._client.fetch_name(token, subject=claims["sub"])
         return Identity(
             issuer=claims["iss"],
             subject=claims["sub"],
-            login=login if isinstance(login, str) else None,
+            name=name or claims["sub"],
             second_factor=has_two_factors(claims),
         )
 
@@ -207,11 +208,12 @@ class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):
         claims = self.parse_id_token(token, nonce, claims_options=expected, leeway=_CLOCKS_DIFFER_S)
         if claims is None:
             raise OAuthError("no_id_token")
-        if self._settings.login_claim in claims or _USERINFO not in metadata:
-            return dict(claims)
-        # Providers may tell more than the subject there alone (OpenID Connect Core, 5.4).
-        more = self.userinfo(token=token)
-        return {**more, **claims} if more.get("sub") == claims["sub"] else dict(claims)
+        return dict(claims)
+
+    def fetch_name(self, token: dict[str, Any], *, subject: str) -> str:
+        """Ask for a user's name, which a provider may leave out of its token (OpenID Connect Core, 5.4)."""
+        more = self.userinfo(token=token) if _USERINFO in self.load_server_metadata() else {}
+        return _find_name(more) if more.get("sub") == subject else ""
 
     def _validate_metadata(self, metadata: Any) -> dict[str, Any]:
         if not isinstance(metadata, dict) or not _is_same_issuer(
@@ -229,6 +231,10 @@ class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):
             "id_token_signing_alg_values_supported": [each for each in offered if each in _ALGORITHMS],
             "token_endpoint_auth_method": _BASIC if _BASIC in methods else _IN_BODY,
         }
+
+
+def _find_name(claims: dict[str, Any]) -> str:
+    return str(claims.get("name") or claims.get("preferred_username") or "")
 
 
 def _is_same_issuer(issuer: object, configured: str) -> bool:

@@ -9,9 +9,7 @@ from gateway.settings import GatewaySettings
 
 _PREFIX = "QIAOTOU_OIDC_"
 # The gateway gets these variables and no other process: they contain a secret.
-VARIABLES = tuple(
-    f"{_PREFIX}{name}" for name in ("ISSUER", "CLIENT_ID", "CLIENT_SECRET", "NAME", "LOGIN_CLAIM")
-)
+VARIABLES = tuple(f"{_PREFIX}{name}" for name in ("ISSUER", "CLIENT_ID", "CLIENT_SECRET", "NAME"))
 
 
 class InvalidProviderSettingsError(ValueError):
@@ -21,15 +19,13 @@ class InvalidProviderSettingsError(ValueError):
 class ProviderSettings(msgspec.Struct, frozen=True, kw_only=True):
     """An OpenID provider and the gateway's client registration with it.
 
-    `name` labels the sign-in button; empty means the default label. `login_claim` is the claim that holds the
-    account's login.
+    `name` labels the sign-in button; empty means the default label.
     """
 
     issuer: str
     client_id: str
     client_secret: str
     name: str
-    login_claim: str
     allows_loopback: bool = False
 
     def accepts(self, url: object) -> bool:
@@ -55,7 +51,6 @@ def read_provider_settings(settings: GatewaySettings) -> ProviderSettings | None
         client_id=settings.oidc_client_id,
         client_secret=settings.oidc_client_secret,
         name=settings.oidc_name,
-        login_claim=settings.oidc_login_claim,
         allows_loopback=settings.mode != "production",
     )
     if not provider.accepts(provider.issuer):

@@ -15,14 +15,15 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
 
     issuer: str
     subject: str
-    login: str | None
+    # Only shown, so that nobody links a colleague whose session at the provider was left open.
+    name: str
     second_factor: bool
 
 
 class Ticket(msgspec.Struct, frozen=True, kw_only=True):
     """The state of a sign-in in progress, which the provider's response must match.
 
-    `identity` is set once the provider has responded, while the user still has to enter a second-factor code.
+    `identity` is set once the provider has responded, while the user still has to link it or enter a code.
     """
 
     state: str

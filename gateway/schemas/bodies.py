@@ -76,10 +76,13 @@ class Credentials(_AtDesk, OwnCredentials):
 
 
 class ProviderAnswer(_AtDesk):
-    """The parameters from the identity provider's redirect, and a second-factor code if one is needed."""
+    """The parameters from the identity provider's redirect, and what else the last refusal asked for."""
 
     authorization_code = Text(required=True, load_only=True, validate=_make_length_validator(1, 4096))
     state = Text(required=True, load_only=True, validate=_make_length_validator(1, 256))
+    login = Text(validate=_make_length_validator(1, 128))
+    password = Text(load_only=True, validate=_make_length_validator(1, 1024), metadata={"format": "password"})
+    invitation = Text(load_only=True, validate=_make_length_validator(1, 128))
     code = Text(
         load_default=None,
         allow_none=True,

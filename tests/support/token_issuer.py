@@ -69,7 +69,7 @@ class Issuer:
             "aud": CLIENT["oidc_client_id"],
             "iat": now,
             "exp": now + 60,
-            "preferred_username": "zhang.san",
+            "name": "张三",
         } | self.claims
         header = {"alg": self.algorithm, "kid": self.signed_by.kid}
         told = {name: value for name, value in told.items() if value is not None}

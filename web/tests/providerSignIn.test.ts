@@ -31,9 +31,45 @@ test('who has an app here is asked for its code, and the provider’s code leave
   expect(await app.sent(ACCEPT)).toMatchObject({ authorization_code: 'once', state: 'ours', code: '042137' })
 })
 
-test('whom nobody has invited reads the refusal, and is led back', async () => {
-  await openApp(CALLBACK, null, { [ACCEPT]: () => refusal(403, 'no_account') })
-  await find('[role=alert]', 'no_account')
+const unlinked = () => json({ code: 'link_needed', fields: { identity: '张三' } }, 403)
+
+test('who is not linked is told the next step, and links the account with its password', async () => {
+  const answers: Answers = { [ACCEPT]: unlinked }
+  const app = await openApp(CALLBACK, null, answers)
+  for (const text of ['“张三”', '请打开邀请里的链接']) await says(text)
+  await fill('账号', 'zhang.san')
+  await fill('当前密码', 'a long password')
+  Object.assign(answers, { [ACCEPT]: INSPECTOR, '/me': INSPECTOR })
+  await press('关联并登录')
+  await waitFor(() => expect(account.value?.account_id).toBe('zhang'))
+  expect(await app.sent(ACCEPT)).toMatchObject({ state: 'ours', login: 'zhang.san', password: 'a long password' })
+})
+
+test('an invitation links an identity once the person has seen whose it is', async () => {
+  const invitation = 'x'.repeat(43)
+  const leave = vi.spyOn(location, 'assign').mockReturnValue()
+  const answers: Answers = { ...PROVIDER, [ACCEPT]: unlinked, '/invitations/preview': INSPECTOR.account }
+  const app = await openApp(`/invitation#${invitation}`, null, answers)
+  await press('不设密码，用统一身份认证登录')
+  await waitFor(() => expect(leave).toHaveBeenCalledWith('/authorize'))
+  history.pushState(null, '', CALLBACK)
+  path.value = location.pathname
+  await says('“张三”')
+  expect(await app.sent(ACCEPT)).not.toHaveProperty('invitation')
+  answers[ACCEPT] = () => refusal(403, 'second_factor_needed')
+  await press('关联并登录')
+  await says('请先返回邀请，设置密码')
+  await find(`a[href="/invitation#${invitation}"]`, '返回邀请')
+  Object.assign(answers, { [ACCEPT]: INSPECTOR, '/me': INSPECTOR })
+  await press('关联并登录')
+  await waitFor(() => expect(account.value?.account_id).toBe('zhang'))
+  expect(await app.sent(ACCEPT)).toMatchObject({ invitation })
+  expect(sessionStorage.leftForProvider).toBeUndefined()
+})
+
+test('who is refused reads why, and is led back', async () => {
+  await openApp(CALLBACK, null, { [ACCEPT]: () => refusal(403, 'no_fresh_sign_in') })
+  await find('[role=alert]', 'no_fresh_sign_in')
   await find('a[href="/"]', '返回登录')
 })
 

@@ -41,12 +41,6 @@ test('whoever has an authenticator app is asked for its code after the provider'
   await sends(ACCEPT, { code: null }, { authorization_code: 'c', state: 's', code: '042137' })
 })
 
-test('whom nobody has invited reads why, and the provider’s code leaves the address', async () => {
-  const { page } = returnFromProvider(refusal(403, 'no_account', '请联系本区运维人员开通'))
-  expect((await waitUntil(() => page.querySelector('[role=alert]'))).textContent).toContain('请联系本区运维人员开通')
-  expect(location.search).toBe('')
-})
-
 test('a guest who deletes their data gives the name that they wrote', async () => {
   const { fill, press, sends } = openAs('guest', Deletion)
   await fill('上报里写过的姓名', '司马文')

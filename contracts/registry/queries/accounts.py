@@ -184,15 +184,17 @@ class AcceptSecondFactor(RegistryWritingQuery[RecoveryCodes]):
 class SignInByProvider(RegistryWritingQuery[AccountView]):
     """Sign in a user whom the district's identity provider has verified, and return the account.
 
-    `issuer` and `subject` identify the person permanently. `login` is used only at the first sign-in, to find
-    the account. `second_factor` is true if the provider has checked a second factor. Otherwise `code` is the
-    code for the account's own second factor.
+    `issuer` and `subject` identify the person permanently. The account's owner links them to it once, with
+    `login` and `password` or with the token of an `invitation`. `second_factor` is true if the provider has
+    checked a second factor. `code` is the code for the account's own second factor.
     """
 
     method: ClassVar[str] = "sign_in_by_provider"
     issuer: str
     subject: str
     login: str | None = None
+    password: str | None = None
+    invitation: str | None = None
     second_factor: bool = False
     code: str | None = None
 

@@ -8,9 +8,10 @@ import msgspec
 from flask import Response, after_this_request, request
 
 from chassis.refusal import NotFound
+from chassis.rpc_client import RemoteRefusal
 from contracts.registry.queries.accounts import SignInByProvider
 from gateway.answers import IdentityProviderView, SessionOpened, SignInBegun
-from gateway.app_services import app_services, public_url, send_query
+from gateway.app_services import PASSWORD_TIMEOUT_S, app_services, public_url, send_query
 from gateway.auth import limits
 from gateway.auth.access import PUBLIC
 from gateway.auth.sign_ins import SignInMethod
@@ -74,7 +75,10 @@ def begin_at_provider() -> Response:
         "sign_in_expired",
         "identity_not_verified",
         "provider_unavailable",
-        "no_account",
+        "no_fresh_sign_in",
+        "link_needed",
+        "wrong_credentials",
+        "wrong_invitation",
         "own_account_closed",
         "other_identity",
         "no_role_today",
@@ -91,13 +95,24 @@ def begin_at_provider() -> Response:
 def accept_from_provider(body: dict[str, Any]) -> Response:
     """Sign in with the provider's response. After `code_needed`, repeat the request with a `code`.
 
-    An operator must have invited the user. At the first sign-in, the provider's login selects the account.
+    After `link_needed`, which names the `identity`, repeat it with the `login` and `password` of the account
+    or the token of its `invitation`.
     """
     provider, ticket = _require_provider(), _read_ticket(body["state"])
-    with record_sign_in(SignInMethod.PROVIDER, device=body["device"]) as attempt:
+    with record_sign_in(SignInMethod.PROVIDER, login=body.get("login"), device=body["device"]) as attempt:
         identity = _identify(provider, ticket, body["authorization_code"])
-        attempt.login = identity.login
-        found = send_query(SignInByProvider(**msgspec.structs.asdict(identity), code=body["code"]))
+        query = SignInByProvider(
+            issuer=identity.issuer,
+            subject=identity.subject,
+            second_factor=identity.second_factor,
+            **{name: body.get(name) for name in ("login", "password", "invitation", "code")},
+        )
+        try:
+            found = send_query(query, timeout_s=PASSWORD_TIMEOUT_S)
+        except RemoteRefusal as refusal:
+            if refusal.code == "link_needed":
+                refusal.fields["identity"] = identity.name
+            raise
         attempt.admit(found)
     return start_session(found, body["device"], lock_when_idle=body.get("lock_when_idle", False))
 
@@ -105,14 +120,14 @@ def accept_from_provider(body: dict[str, Any]) -> Response:
 def _identify(provider: IdentityProvider, ticket: Ticket, authorization_code: str) -> Identity:
     """Return the identity that the provider has verified.
 
-    Raises: ProviderUnavailable, IdentityNotVerified.
+    Raises: ProviderUnavailable, IdentityNotVerified, NoFreshSignIn.
     """
     identity = ticket.identity or provider.identify(ticket, authorization_code)
     ticket = msgspec.structs.replace(ticket, identity=identity)
 
     @after_this_request
     def keep(response: Response) -> Response:
-        # The provider's answer counts once there, so a repeat with a code needs what we know from it.
+        # The provider's answer counts once there, so a repeat needs what we know from it.
         return (
             _delete_ticket_cookie(response)
             if response.status_code == HTTPStatus.CREATED

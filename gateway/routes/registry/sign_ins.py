@@ -23,8 +23,10 @@ from gateway.schemas.bodies import SignInSearch
 
 routes = Routes("sign-ins", "The log of staff sign-ins.")
 
-# A usual step of a sign-in, and faults of the system.
-_NO_FAILURES = frozenset({"code_needed", "unavailable", "expired", "internal", "provider_unavailable"})
+# Usual steps of a sign-in, and faults of the system.
+_NO_FAILURES = frozenset(
+    {"code_needed", "link_needed", "unavailable", "expired", "internal", "provider_unavailable"}
+)
 
 
 @routes.view(
@@ -46,7 +48,7 @@ class SignInAttempt:
     """The credentials of the current request, as far as they are recorded."""
 
     def __init__(self, method: SignInMethod, login: str | None, device: str | None) -> None:
-        self.login = login
+        self._login = login
         self._method = method
         self._device = device
         self._account: AccountView | None = None
@@ -75,7 +77,7 @@ class SignInAttempt:
 
     def _find_account(self) -> AccountView | None:
         try:
-            return send_query(GetLoginOwner(login=self.login)) if self.login else None
+            return send_query(GetLoginOwner(login=self._login)) if self._login else None
         except RemoteRefusal, ServiceUnavailable, NoAnswer:
             return None
 

@@ -61,10 +61,10 @@ class SecondFactorNeeded(Refusal):
     code = "second_factor_needed"
 
 
-class NoAccount(Refusal):
-    """The identity provider has verified a user who has no account here."""
+class LinkNeeded(Refusal):
+    """The identity provider has verified a user whose identity is linked to no account."""
 
-    code = "no_account"
+    code = "link_needed"
 
 
 class OwnAccountClosed(Refusal):
@@ -74,7 +74,7 @@ class OwnAccountClosed(Refusal):
 
 
 class OtherIdentity(Refusal):
-    """The account with this login is already linked to another user of the identity provider."""
+    """The account is already linked to another user of the identity provider."""
 
     code = "other_identity"
 

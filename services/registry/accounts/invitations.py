@@ -96,7 +96,7 @@ def replace_invitation(
     link = f"{site.rstrip('/')}/invitation#{token}"
     delivery_id = uuid4() if email is not None and is_configured(Channel.EMAIL) else None
     expires_at = invitation_repository.issue(
-        uow.connection, account_id, token_hash=_hash_token(token), lifetime=LIFETIME, delivery_id=delivery_id
+        uow.connection, account_id, token_hash=hash_token(token), lifetime=LIFETIME, delivery_id=delivery_id
     )
     record(uow, account_id, AccountAction.INVITED)
     if email is None or delivery_id is None:
@@ -112,7 +112,7 @@ def replace_invitation(
 def get_invitee(database: Database, _context: Context, query: GetInvitee) -> Invitee:
     """Return the name and login of the account that an open invitation is for. Raises: NotFound."""
     with database.reading() as connection:
-        account_id = invitation_repository.find_invited_account(connection, _hash_token(query.token))
+        account_id = invitation_repository.find_invited_account(connection, hash_token(query.token))
         found = None if account_id is None else repository.find_by_id(connection, account_id)
     if found is None:
         raise NotFound
@@ -121,7 +121,7 @@ def get_invitee(database: Database, _context: Context, query: GetInvitee) -> Inv
 
 def accept(database: Database, context: Context, query: AcceptInvitation) -> InvitationAccepted:
     """Set the password of the invited person. Raises: WrongInvitation, Invalid."""
-    token_hash = _hash_token(query.token)
+    token_hash = hash_token(query.token)
     with database.reading() as connection:
         account_id = invitation_repository.find_invited_account(connection, token_hash)
         owner = None if account_id is None else repository.find_by_id(connection, account_id)
@@ -172,8 +172,8 @@ def _check_password(password: str, owner: repository.LoginAccount, *, field: str
     check_new_password(password, names=(owner.login, owner.account.display_name), field=field)
 
 
-def _hash_token(token: str) -> bytes:
-    # A fast hash is enough for a token with 256 random bits.
+def hash_token(token: str) -> bytes:
+    """Return the stored form of an invitation's token. A fast hash is enough for 256 random bits."""
     return sha256(token.encode(errors="surrogatepass")).digest()
 
 

@@ -99,7 +99,6 @@ def test_whom_the_provider_has_verified_is_signed_in(cell: Cell, provider: Provi
     assert cell.rpc.last().said == {
         "issuer": provider.issuer,
         "subject": ZHANG["sub"],
-        "login": "zhang.san",
         "second_factor": True,
     }
     assert cell.get("/me").get_json()["account"]["display_name"] == "张三"
@@ -112,11 +111,29 @@ def test_a_session_at_the_provider_does_not_open_a_locked_desk(forged: Cell, iss
     sign_in(forged, "clerk")
     lock_in(forged, 0)
     assert "prompt=login&max_age=0" in begin(forged)
-    assert (
-        code_of(accept_forged(forged, issuer, auth_time=int(time.time()) - 3600)) == "identity_not_verified"
-    )
+    # Only the signed token counts.
+    issuer.userinfo = {"sub": "s-1", "auth_time": int(time.time())}
+    for auth_time in (None, int(time.time()) - 3600):
+        refused = accept_forged(forged, issuer, auth_time=auth_time, name=None)
+        assert (code_of(refused), "auth_time" in refused.text) == ("no_fresh_sign_in", True)
     assert accept_forged(forged, issuer, auth_time=int(time.time())).status_code == 201
-    assert [each.outcome for each in forged.sign_ins.kept[1:]] == ["identity_not_verified", "succeeded"]
+    assert {each.outcome for each in forged.sign_ins.kept[1:]} == {"no_fresh_sign_in", "succeeded"}
+
+
+@pytest.mark.parametrize(
+    "proof", [{"login": "li.si", "password": "a long password"}, {"invitation": "token"}]
+)
+def test_the_owner_links_an_identity_without_a_second_visit_to_the_provider(
+    cell: Cell, provider: Provider, proof: dict[str, str]
+) -> None:
+    answer = provider.sign_in(begin(cell), ZHANG["sub"])
+    cell.rpc.tell("registry", "sign_in_by_provider", RemoteRefusal("link_needed"))
+    refused = accept(cell, answer)
+    assert (code_of(refused), refused.get_json()["fields"]) == ("link_needed", {"identity": "zhang.san"})
+    assert cell.sign_ins.kept == []
+    cell.rpc.tell("registry", "sign_in_by_provider", FOUND)
+    assert accept(cell, answer, **proof).status_code == 201
+    assert cell.rpc.last().said.items() >= proof.items()
 
 
 def test_a_code_of_ours_follows_without_the_provider(cell: Cell, provider: Provider) -> None:
@@ -131,7 +148,7 @@ def test_a_code_of_ours_follows_without_the_provider(cell: Cell, provider: Provi
     assert code_of(accept(cell, answer, code="042137")) == "sign_in_expired"
 
 
-@pytest.mark.parametrize("refusal", ["no_account", "own_account_closed", "other_identity", "no_role_today"])
+@pytest.mark.parametrize("refusal", ["link_needed", "own_account_closed", "other_identity", "no_role_today"])
 def test_whom_registry_refuses_gets_no_session(cell: Cell, provider: Provider, refusal: str) -> None:
     cell.rpc.tell("registry", "sign_in_by_provider", RemoteRefusal(refusal))
     refused = accept(cell, provider.sign_in(begin(cell), ZHANG["sub"]))
@@ -218,13 +235,11 @@ def test_unreadable_keys_are_not_kept(forged: Cell, issuer: Issuer, keys: Any) -
     assert accept_forged(forged, issuer).status_code == 201
 
 
-def test_a_login_that_the_token_lacks_is_asked_for(forged: Cell, issuer: Issuer) -> None:
-    issuer.userinfo = {"sub": "s-1", "preferred_username": "li.si"}
-    assert accept_forged(forged, issuer, preferred_username=None).status_code == 201
-    assert forged.rpc.last().said["login"] == "li.si"
-    issuer.userinfo["sub"] = "s-2"
-    assert accept_forged(forged, issuer, preferred_username=None).status_code == 201
-    assert "login" not in forged.rpc.last().said
+def test_a_name_that_the_token_lacks_is_asked_for(forged: Cell, issuer: Issuer) -> None:
+    forged.rpc.tell("registry", "sign_in_by_provider", RemoteRefusal("link_needed"))
+    for subject, shown in (("s-1", "李四"), ("s-2", "s-1")):
+        issuer.userinfo = {"sub": subject, "name": "李四"}
+        assert accept_forged(forged, issuer, name=None).get_json()["fields"] == {"identity": shown}
 
 
 @pytest.mark.parametrize(

@@ -44,6 +44,20 @@ async function loadInvitee(requestedToken: string) {
 }
 watch(token, loadInvitee, { immediate: true })
 
+const provider = ref<string | null>(null)
+// Without an answer, the password still works.
+api.get('/sessions/provider').then(
+  ({ name }) => (provider.value = name),
+  () => {},
+)
+
+/** The provider sends the browser back to `/signed-in`, which links the identity with this invitation. */
+async function redirectToProvider() {
+  localStorage.signedInAs = 'staff'
+  sessionStorage.leftForProvider = JSON.stringify({ invitation: token.value })
+  location.assign((await api.post('/sessions/provider')).url)
+}
+
 async function accept() {
   try {
     accepted.value ??= await api.post('/invitations/accept', { token: token.value, password: values.password })
@@ -76,6 +90,11 @@ async function accept() {
         <p class="soft">{{ t.notInvitee }}</p>
       </div>
       <PasswordField v-model="values.password" name="password" :label="t.newPassword" is-new />
+      <template v-if="provider" #buttons="{ disabled }">
+        <button type="button" class="button" :disabled="disabled" @click="form.submit(redirectToProvider)">
+          {{ t.useProvider(provider) }}
+        </button>
+      </template>
     </AppForm>
   </StandalonePage>
 </template>

@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { ProviderAnswerLimits } from '../../api/lengths'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
+import PasswordField from '../../forms/PasswordField.vue'
 import TextField from '../../forms/TextField.vue'
 import { navigate, path } from '../../router/router'
 import { staffDevice } from '../../session/device'
@@ -20,24 +21,38 @@ const query = new URLSearchParams(location.search)
 const authorization = { authorization_code: query.get('code') ?? '', state: query.get('state') ?? '' }
 history.replaceState(null, '', location.pathname)
 
-const form = useForm({ draft: false, initial: { code: '' } })
+const left: { account?: string; address: string; invitation?: string } = JSON.parse(
+  sessionStorage.leftForProvider ?? '{}',
+)
+const { invitation } = left
+
+const form = useForm({ draft: false, keepValues: true, initial: { login: '', password: '', code: '' } })
 const { values } = form
 const needsCode = ref(false)
+/** The provider's name for a person whose identity is linked to no account. */
+const unlinked = ref('')
+
+/** The invitation is sent only once the person has seen whose identity it links. */
+function proveOwnership() {
+  if (!unlinked.value) return {}
+  return invitation ? { invitation } : { login: values.login.trim(), password: values.password }
+}
 
 async function completeSignIn() {
   try {
-    const body = { ...authorization, code: values.code || null, ...staffDevice() }
+    const body = { ...authorization, ...proveOwnership(), code: values.code || null, ...staffDevice() }
     const { account } = await api.post('/sessions/provider/accept', body)
-    const left = JSON.parse(sessionStorage.leftForProvider ?? '{}')
     sessionStorage.removeItem('leftForProvider')
     await startSession(account)
     if (left.account === account.account_id) navigate(left.address, 'replaceState')
     else if (path.value === '/signed-in') navigate('/')
   } catch (error) {
-    const errorCode = error instanceof Problem ? error.code : ''
-    if (errorCode === 'second_factor_needed') navigate('/second-factor')
-    else if (errorCode === 'code_needed') needsCode.value = true
-    else throw error
+    if (!(error instanceof Problem)) throw error
+    if (error.code === 'link_needed') unlinked.value = error.faults.identity!
+    else if (error.code === 'code_needed') needsCode.value = true
+    else if (error.code !== 'second_factor_needed') throw error
+    else if (invitation) form.error = t.passwordFirst
+    else navigate('/second-factor')
   }
 }
 if (authorization.authorization_code) void form.submit(completeSignIn)
@@ -46,8 +61,34 @@ else form.error = t.notSignedIn
 
 <template>
   <StandalonePage :title="words.signIn">
-    <AppForm v-if="needsCode" :form="form" :action="completeSignIn" :submit-label="words.signIn">
+    <AppForm
+      v-if="unlinked || needsCode"
+      :form="form"
+      :action="completeSignIn"
+      :submit-label="unlinked ? t.linkAndSignIn : words.signIn"
+    >
+      <div v-if="unlinked" role="status">
+        <p>
+          <strong>{{ t.unlinked(unlinked) }}</strong>
+        </p>
+        <p class="soft">{{ t.notThisIdentity }}</p>
+      </div>
+      <template v-if="unlinked && !invitation">
+        <p>{{ t.linkByPassword }}</p>
+        <TextField
+          v-model="values.login"
+          name="login"
+          :label="t.login"
+          autocomplete="username"
+          autocapitalize="off"
+          v-bind="ProviderAnswerLimits.login"
+          required
+        />
+        <PasswordField v-model="values.password" name="password" :label="t.presentPassword" />
+        <p class="soft">{{ t.linkWithoutPassword }}</p>
+      </template>
       <TextField
+        v-if="needsCode"
         v-model="values.code"
         name="code"
         :label="t.enterCode"
@@ -60,6 +101,7 @@ else form.error = t.notSignedIn
     </AppForm>
     <ErrorMessage v-else-if="form.error" :error="form.error" />
     <p v-else role="status">{{ t.signingIn }}</p>
-    <a v-if="form.error || needsCode" href="/">{{ t.backToSignIn }}</a>
+    <a v-if="invitation" :href="`/invitation#${invitation}`">{{ t.backToInvitation }}</a>
+    <a v-else-if="form.error || unlinked || needsCode" href="/">{{ t.backToSignIn }}</a>
   </StandalonePage>
 </template>

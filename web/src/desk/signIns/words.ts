@@ -24,6 +24,8 @@ const zh = {
     own_account_closed: '账号已停用',
     other_identity: '账号已关联他人',
     identity_not_verified: '身份未能核实',
+    no_fresh_sign_in: '解锁时未重新核实身份',
+    wrong_invitation: '邀请无效',
   } as Record<string, string>,
 }
 
@@ -51,6 +53,8 @@ const en: typeof zh = {
     own_account_closed: 'Account closed',
     other_identity: 'Linked to another identity',
     identity_not_verified: 'Identity not verified',
+    no_fresh_sign_in: 'No fresh sign-in to unlock',
+    wrong_invitation: 'Invalid invitation',
   },
 }
 
