@@ -205,6 +205,10 @@ REASONS = {
         "is responsible for {count} categories; move them to another department first",
         "还是{count}个类别的责任部门，请先把这些类别转给其他部门",
     ),
+    "department_has_staff": Text(
+        "still has staff ({count}); change their posts or close their accounts at Accounts first",
+        "还有{count}名工作人员，请先在“账号”里改任或停用",
+    ),
     "department_has_orders": Text(
         "has {count} open orders; have them completed or redirected first",
         "还有{count}张未办结的工单，请先办结，或请调度员改派",

@@ -173,6 +173,9 @@ class SessionRepository(Protocol):
     def revoke_staff(self, account_id: str) -> None:
         """End all sessions of a person's account."""
 
+    def revoke_at(self, department: str) -> int:
+        """End all sessions of a department's software and officers; return their number."""
+
     def delete_ended(self, *, after: timedelta) -> int:
         """Delete the sessions that ended more than `after` ago; return their number."""
 
@@ -317,6 +320,12 @@ class Sessions:
         """End all sessions of a person's account."""
         self._repository.revoke_staff(account_id)
         self._evict_from_cache(account_id)
+
+    def revoke_at(self, department: str) -> None:
+        """End all sessions of a department's software and officers."""
+        self._repository.revoke_at(department)
+        with self._lock:
+            self._cache.clear()
 
     def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
         """Apply an account's new name and appointments to its open sessions."""

@@ -71,6 +71,9 @@ APPLY_PERSON_CHANGES = Hook[Callable[[Sequence[PersonChange], UnitOfWork], None]
 # Functions that may refuse when staff change or close an account. They get it before and after the change.
 CHECK_ACCOUNT_CHANGE = Hook[Callable[[Any, Any, UnitOfWork], None]](_SERVICE)
 
+# Functions that count the people who are appointed to the department with this code, today or later.
+COUNT_OFFICERS = Hook[Callable[[str, UnitOfWork], int]](_SERVICE)
+
 # Functions that run when the emergency number of the person with this id has been changed.
 APPLY_EMERGENCY_CONTACT = Hook[Callable[[UUID, UnitOfWork], None]](_SERVICE)
 

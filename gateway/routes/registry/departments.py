@@ -13,7 +13,7 @@ from contracts.registry.commands.departments import (
 )
 from contracts.registry.queries.reference import ListDepartmentUses
 from contracts.registry.views.reference import DepartmentUses, DepartmentView
-from gateway.app_services import principal, send_command, send_query
+from gateway.app_services import app_services, principal, send_command, send_query
 from gateway.auth.access import OPERATOR
 from gateway.http.headers import command_id
 from gateway.http.parsing import check_path_code
@@ -59,10 +59,12 @@ def department_uses() -> Response:
     "POST", f"{_DEPARTMENT}/removal", OPERATOR, answer=DepartmentView, problems=(*_PROBLEMS, "not_found")
 )
 def remove_department(code: str) -> Response:
-    """Remove a department that no category and no open order names. It gets no new orders.
+    """Remove a department that no category, open order or appointment names. It gets no new orders.
 
-    The department's past work, its officers' accounts and its software's access are kept.
+    Its past work is kept, and its software's token is revoked.
     """
     command, code = command_id(principal().subject), check_path_code(code)
     orders = send_query(CountDepartmentOrders()).departments.get(code, 0)
-    return answer(send_command(RemoveDepartment(command_id=command, code=code, open_orders=orders)))
+    removed = send_command(RemoveDepartment(command_id=command, code=code, open_orders=orders))
+    app_services().sessions.revoke_at(code)
+    return answer(removed)

@@ -10,6 +10,7 @@ from services.registry.accounts import (
     handlers,
     invitations,
     local_staff,
+    officers,
     provider_queries,
     queries,
     second_factor,
@@ -20,6 +21,7 @@ from services.registry.accounts import (
 from services.registry.accounts.matters import MATTERS
 from services.registry.accounts.staffing import handlers as staffing_handlers
 from services.registry.hooks import (
+    COUNT_OFFICERS,
     DELETE_ROWS,
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
@@ -57,6 +59,7 @@ ACCOUNTS = Feature(
     ),
     matters=MATTERS,
     hooks=(
+        COUNT_OFFICERS.attach(officers.count_officers),
         END_ROLES.attach(deletion.close_account),
         DELETE_ROWS.attach(deletion.DELETE_MEMBER_LOGINS),
         # With a secret that nobody knows, the password alone is not enough, and recovery codes still work.

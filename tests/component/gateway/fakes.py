@@ -149,6 +149,12 @@ class MemorySessions:
     def delete_ended(self, *, after: timedelta) -> int:  # noqa: ARG002 - an ended one is never kept
         return 0
 
+    def revoke_at(self, department: str) -> int:
+        ended = [key for key, each in self.kept.items() if each.scope.get("department") == department]
+        for key in ended:
+            self.revoke(key, SessionEnd.CLOSED)
+        return len(ended)
+
     def revoke_staff(self, account_id: str) -> None:
         self.kept = {key: each for key, each in self.kept.items() if each.account_id != account_id}
 

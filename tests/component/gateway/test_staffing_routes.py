@@ -1,5 +1,6 @@
 """Lists of staff and the removal of departments, as the gateway passes them on."""
 
+from chassis.rpc_client import RemoteRefusal
 from contracts.dispatch.queries import DepartmentOrders
 from contracts.registry.queries.staffing import MAX_STAFF_FILE_BYTES
 from contracts.registry.views.reference import DepartmentView
@@ -21,3 +22,13 @@ def test_a_removal_carries_the_open_orders_that_dispatch_has_counted(cell):
     )
     assert cell.post("/departments/LYJ/removal", {}, token=cell.token("operator")).status_code == 200
     assert cell.rpc.last().command.open_orders == 2
+
+
+def test_the_token_of_a_department_ends_with_its_removal_and_not_with_a_refused_one(cell):
+    own, other = (cell.token("department", department=code) for code in ("LYJ", "CGJ"))
+    cell.rpc.tell("dispatch", "department_orders", DepartmentOrders(departments={}))
+    removed = DepartmentView(code="LYJ", name_zh="林", name_en="F", former="")
+    for outcome, status in ((RemoteRefusal("unfit_reference"), 200), (removed, 401)):
+        cell.rpc.tell("registry", "remove_department", outcome)
+        cell.post("/departments/LYJ/removal", {}, token=cell.token("operator"))
+        assert [cell.get("/me", token=each).status_code for each in (own, other)] == [status, 200]

@@ -52,6 +52,9 @@ def test_a_new_department_gets_its_officer_from_a_list_and_works_without_a_queue
         lambda: operator.get("/departments").json()["items"],
         lambda uses: not any(each["open_orders"] for each in uses if each["department"]["code"] == code),
     )
+    assert operator.post(f"/departments/{code}/removal", {}).json()["fields"]["why"] == "department_has_staff"
+    officer_id = officer.get("/me").json()["account"]["account_id"]
+    posted(operator, f"/accounts/{officer_id}/close", {"unattended": True})
     page = sit_down("operator", "/reference#departments")
     page.get_by_role("button", name=f"撤销{name}").click()
     check(page)

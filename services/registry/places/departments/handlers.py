@@ -28,6 +28,7 @@ from contracts.registry.views.reference import (
 )
 from contracts.vocabulary import Role
 from services.refusals import UnknownDepartment
+from services.registry.hooks import COUNT_OFFICERS
 from services.registry.places.departments.remits import check_remit, list_allowed_categories, list_supervised
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
@@ -87,6 +88,9 @@ def remove(command: asks.RemoveDepartment, uow: UnitOfWork) -> DepartmentView:
     """Remove a department. Raises: Forbidden, UnknownDepartment, InvalidReference."""
     _authorize(uow)
     check_removable(command.code, uow, open_orders=command.open_orders)
+    if officers := sum(count(command.code, uow) for count in COUNT_OFFICERS.collect()):
+        name = _load(command.code, uow).name_zh
+        raise InvalidReference.from_error(ReferenceDataError(name, "department_has_staff", count=officers))
     return _build_view(set_standing(command.code, uow, removed=True))
 
 

@@ -18,9 +18,10 @@ from contracts.registry.queries.reference import ListDepartmentUses
 from contracts.vocabulary import Role
 from demo.district.company import COMPANY
 from demo.district.seed import seed
+from services.registry.accounts.staff_reads import list_open_accounts
 from services.registry.amendments import Amendments
 from services.registry.places.departments.handlers import list_uses
-from tests.integration.registry.staffing import OPERATOR, change, do, employ, sign_in, today
+from tests.integration.registry.staffing import OPERATOR, change, close, do, employ, sign_in, today
 from tests.support.messages import data_of, sent
 
 
@@ -38,6 +39,14 @@ def use_of(database, code):
         for each in list_uses(database, OPERATOR, ListDepartmentUses()).items
         if each.department.code == code
     )
+
+
+def close_accounts_of(database, code):
+    with database.reading() as connection:
+        accounts = list_open_accounts(connection)
+    for each in accounts:
+        if each.department == code:
+            close(database, each.account_id, unattended=True)
 
 
 def start(database, **amended):
@@ -76,6 +85,7 @@ def test_a_department_is_removed_only_when_nothing_names_it_today_or_later(staff
     ask(staffed, MoveCategories, code="TYJ", department="MZJ")
     assert {"0202", "0806"} <= set(use_of(staffed, "MZJ").categories)
     assert why(ask(staffed, RemoveDepartment, code="TYJ", open_orders=1)) == "department_has_orders"
+    close_accounts_of(staffed, "TYJ")
     assert ask(staffed, RemoveDepartment, code="TYJ", open_orders=0)["removed"]
     start(staffed)
     assert use_of(staffed, "TYJ").department.removed
@@ -87,6 +97,17 @@ def test_a_department_is_removed_only_when_nothing_names_it_today_or_later(staff
     assert change(staffed, employ(staffed), appointments=(officer,))["code"] == "unknown_department"
     assert not ask(staffed, RestoreDepartment, code="TYJ")["removed"]
     assert ask(staffed, DefineCategory, code="0806", on=day, department="TYJ")["version"]
+
+
+def test_a_department_is_not_removed_while_somebody_is_or_will_be_appointed_to_it(staffed):
+    code = ask(staffed, AddDepartment, name_zh="林业局")["code"]
+    officer = Appointment(roles=(Role.DEPARTMENT,), department=code)
+    present = employ(staffed, officer)
+    coming = employ(staffed, replace(officer, first_day=today(staffed) + timedelta(days=9)), login="li.si")
+    for account_id in (present, coming):
+        assert why(ask(staffed, RemoveDepartment, code=code, open_orders=0)) == "department_has_staff"
+        close(staffed, account_id, unattended=True)
+    assert ask(staffed, RemoveDepartment, code=code, open_orders=0)["removed"]
 
 
 def test_the_guidance_centre_stays(staffed):
@@ -117,6 +138,7 @@ def test_a_company_gets_only_free_places_ordinary_repairs_and_a_bureau_that_stay
     assert why(give(places=("c02-g02-s11-d1",))) == "unfit_remit_place"
     for each in ("0305", "0604", "0402", "0804", "03"):
         assert why(give(categories=(each,))) == "unfit_remit_category"
+    close_accounts_of(staffed, COMPANY.code)
     ask(staffed, RemoveDepartment, code=COMPANY.code, open_orders=0)
     assert give(supervisor="CZJ")["is_local"]
     assert why(ask(staffed, RemoveDepartment, code="CZJ", open_orders=0)) == "department_supervises"

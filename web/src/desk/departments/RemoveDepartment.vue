@@ -8,7 +8,7 @@ import { useForm } from '../../forms/form'
 import { inChinese, nameOf } from '../../words/words'
 import { t } from './words'
 
-/** Removes a department, once its categories have been reassigned and its orders are finished. */
+/** Removes a department, once its categories and staff have been reassigned and its orders are finished. */
 const { usage } = defineProps<{
   usage: DepartmentUse
   categories: string[]
@@ -47,7 +47,7 @@ async function remove() {
       />
     </AppForm>
     <AppForm v-else-if="!usage.open_orders" :form="form" :action="remove" :submit-label="t.reallyRemove">
-      <p role="status">{{ t.removeHow }} {{ staffCount ? t.accountsStay(staffCount) : '' }}</p>
+      <p role="status">{{ staffCount ? t.stillStaffed(staffCount) : t.removeHow }}</p>
     </AppForm>
   </div>
 </template>
