@@ -1,5 +1,6 @@
 """A broker that is not managed by the cell, configured through its management API."""
 
+import hashlib
 import os
 from collections.abc import Callable, Mapping, Sequence
 from urllib.parse import SplitResult, quote, unquote, urlsplit
@@ -15,6 +16,8 @@ from ops.servers.broker_version import check_version, imports_topic_permissions
 
 # For connecting, and for the response.
 _TIMEOUTS_S = (10, 30)
+# The global parameter that says which cell a broker serves.
+_OWNER = "qiaotou_cell"
 
 
 class ExternalBroker:
@@ -46,6 +49,7 @@ class ExternalBroker:
         """Prepare the broker by importing the cell's definitions. Raises: OperatorError."""
         check()
         check_version(self._fetch_version())
+        self._claim()
         self.import_definitions()
 
     def import_definitions(self) -> None:
@@ -77,6 +81,19 @@ class ExternalBroker:
         rights = self._request("GET", f"/api/vhosts/{_quote(self._cell.name)}/topic-permissions").json()
         limits = {row["user"]: row["value"] for row in self._request("GET", "/api/user-limits").json()}
         check_permissions(self._departments, rights, limits)
+
+    def _claim(self) -> None:
+        """Mark the broker as this cell's, unless another has done so. Raises: OperatorError."""
+        # Names repeat among cells. The password is the same for every host and after a restore.
+        own = hashlib.sha256(self._get_password("operator").encode()).hexdigest()[:16]
+        parameters = self._request("GET", "/api/global-parameters").json()
+        if any(each["name"] == _OWNER and each["value"] != own for each in parameters):
+            raise OperatorError(
+                "The broker in AMQP_URI serves another cell, whose passwords this one would replace. Name "
+                "another broker. If that cell is gone for good, delete its virtual host, and run on the "
+                f"broker: rabbitmqctl clear_global_parameter {_OWNER}"
+            )
+        self._request("PUT", f"/api/global-parameters/{_OWNER}", {"name": _OWNER, "value": own})
 
     def _fetch_version(self) -> str:
         return str(self._request("GET", "/api/overview").json()["rabbitmq_version"])

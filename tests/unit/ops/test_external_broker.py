@@ -34,6 +34,7 @@ class Management(HTTPServer):
         self.topics: list[dict[str, str]] = []
         self.limits: list[dict[str, Any]] = []
         self.connections: list[dict[str, str]] = []
+        self.parameters: dict[str, Any] = {}
         self.version = "3.13.7"
         self.nodes = [{"name": "rabbit@one"}]
 
@@ -54,10 +55,15 @@ class _Handler(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         answers = {"/api/connections": self.server.connections, "/api/user-limits": self.server.limits}
         answers["/api/nodes"] = self.server.nodes
+        answers["/api/global-parameters"] = list(self.server.parameters.values())
         rows: Any = answers.get(self.path, self.server.topics)
         if self.path == "/api/overview":
             rows = {"rabbitmq_version": self.server.version}
         self._answer(200, json.dumps(rows).encode())
+
+    def do_PUT(self) -> None:
+        self.server.parameters[self.path] = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        self._answer(self.server.status, b"")
 
     def do_DELETE(self) -> None:
         self.server.told.append((self.path, None))
@@ -98,6 +104,18 @@ def test_a_foreign_broker_is_given_the_cells_definitions(
     assert path == "/api/definitions"
     assert {user["name"] for user in content["users"]} >= {"intake", "department.CGJ"}
     assert management.authorization == "Basic YWRtaW46cEBzcw=="
+
+
+def test_a_second_cell_does_not_replace_the_passwords_of_the_first(
+    management: Management, broker: ExternalBroker, tmp_path: Path
+) -> None:
+    for _ in range(2):
+        broker.wait(lambda: None)
+    management.told.clear()
+    second = ExternalBroker(Cell(tmp_path / "other" / "cell"), CODES, "amqp://admin:x@broker.test")
+    with pytest.raises(OperatorError, match=r"serves another cell.*clear_global_parameter qiaotou_cell"):
+        second.wait(lambda: None)
+    assert management.told == []
 
 
 @pytest.mark.parametrize(("nodes", "replicated"), [(1, False), (3, True)])
