@@ -1,6 +1,9 @@
 #!/bin/sh -e
 # Points apt and pip in the image at a mirror site, such as https://mirrors.example.cn, if one is named.
 
+case $1 in
+    *@*) echo "QIAOTOU_PACKAGE_MIRROR has a login, which would stay in the image. Name a mirror that needs none." >&2; exit 1 ;;
+esac
 # PostgreSQL's own repository is not needed, and is often out of reach where Debian's is.
 rm -f /etc/apt/sources.list.d/pgdg.list
 site=${1%/}

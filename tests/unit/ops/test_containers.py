@@ -220,3 +220,12 @@ def test_a_cell_whose_restore_was_broken_off_is_not_prepared(tmp_path: Path) -> 
     with pytest.raises(OperatorError, match="--after-database"):
         prepare(cell, mode="demo")
     assert sorted(cell.folder.iterdir()) == before
+
+
+def test_a_mirror_with_a_login_is_refused_before_it_gets_into_the_image(tmp_path: Path) -> None:
+    # The script changes /etc, so it is given a copy that changes a folder of the test.
+    script = (REPOSITORY / "deploy" / "use_mirror.sh").read_text().replace("/etc/", f"{tmp_path}/")
+    (tmp_path / "apt").mkdir()
+    command = ["/bin/sh", "-ec", script, "use_mirror.sh", "https://li:secret@mirrors.example"]
+    ran = subprocess.run(command, check=False, capture_output=True, text=True)
+    assert (ran.returncode, "has a login" in ran.stderr, "secret" in ran.stderr) == (1, True, False)
