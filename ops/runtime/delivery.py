@@ -16,6 +16,7 @@ from services.registry.messaging.delivery.message import (
     Channel,
     Email,
     StaffMessage,
+    Template,
     TemplateMessage,
     TextMessage,
     WebhookMessage,
@@ -28,6 +29,10 @@ from services.registry.messaging.delivery.settings import (
 )
 from services.registry.messaging.sender import build_clients
 
+_NEEDED_TEXTS = {
+    DUTY: "duty numbers get no text about dangers and urgent orders",
+    Template.PHONE_CHANGED.value: "residents are not told when staff replace their number",
+}
 _MISSED = "watch.missed"
 _WATCHED = "SELECT 1 FROM commitment WHERE alarm_at IS NOT NULL LIMIT 1"
 # News that gave way to other texts are no fault.
@@ -84,8 +89,10 @@ def find_problems(environ: Mapping[str, str], url: str) -> Iterator[str]:
     for channel, approved in settings.approved.items():
         if channel in settings.channels and WARNED not in approved:
             yield f"no {channel} template for {WARNED}: this channel warns nobody of a danger"
-    if settings.sms is not None and settings.webhook is None and DUTY not in settings.approved[Channel.SMS]:
-        yield f"no sms template for {DUTY}: duty numbers get no text about dangers and urgent orders"
+    if settings.sms is not None and settings.webhook is None:
+        for key, harm in _NEEDED_TEXTS.items():
+            if key not in settings.approved[Channel.SMS]:
+                yield f"no sms template for {key}: {harm}"
     with psycopg.connect(url) as connection:
         reaching = settings.approved[Channel.SMS] | settings.approved[Channel.WECHAT]
         if _MISSED not in reaching and settings.webhook is None and connection.execute(_WATCHED).fetchone():

@@ -18,7 +18,7 @@ ILLEGAL = "19900000404"
 # The approved templates for messages of notify.
 NOTICES = {"case.answered": "SMS_1", "case.asked": "SMS_2", "daily": "SMS_3"}
 ANNOUNCEMENTS = {f"announcement.{each}": f"SMS_{each}" for each in ("made", "over", "danger", "danger_over")}
-NOTICES |= ANNOUNCEMENTS | {"duty.urgent": "SMS_4"}
+NOTICES |= ANNOUNCEMENTS | {"duty.urgent": "SMS_4", "phone.changed": "SMS_5"}
 # What a variable must not hold: help.aliyun.com, 通知短信模板规范, and document 101346.
 _FORBIDDEN = {
     "(?s).{36}": "isv.PARAM_LENGTH_LIMIT",
@@ -83,6 +83,7 @@ class SmsProvider(ThreadingHTTPServer):
             known = given["TemplateCode"] in (TEMPLATE, *NOTICES.values())
             content = "您的验证码为${code}。" if given["TemplateCode"] == TEMPLATE else self.content
             content = "社区通知：${text}" if given["TemplateCode"] in ANNOUNCEMENTS.values() else content
+            content = "本号码已被更换。" if given["TemplateCode"] == NOTICES["phone.changed"] else content
             code = "OK" if known else "isv.SMS_TEMPLATE_ILLEGAL"
             return {"Code": code, "TemplateContent": content, "TemplateStatus": self.review}
         if action == "QuerySendDetails":

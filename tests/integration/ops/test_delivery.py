@@ -49,11 +49,14 @@ def test_a_template_with_a_variable_that_nobody_fills_in_is_named(database: Call
         ]
 
 
-def test_a_district_without_the_template_for_duty_numbers_is_told_so(database: Callable[[str], str]) -> None:
+def test_a_district_without_the_templates_for_duty_and_changed_numbers_is_told_so(
+    database: Callable[[str], str],
+) -> None:
     with sms_provider() as provider:
         earlier = provider.variables | {"QIAOTOU_SMS_TEMPLATES": "announcement.danger=SMS_danger"}
-        (problem,) = find_problems(earlier, database("registry"))
-    assert problem.startswith("no sms template for duty.urgent")
+        duty, changed = find_problems(earlier, database("registry"))
+    assert duty.startswith("no sms template for duty.urgent")
+    assert changed.startswith("no sms template for phone.changed")
 
 
 def test_what_was_not_delivered_since_yesterday_is_counted_by_its_reason(
