@@ -221,8 +221,9 @@ def _install_middleware(app: Flask, settings: GatewaySettings) -> None:
     wrapped: Any = SecurityHeaders(
         with_loading_page(pages, settings.samples_journal), over_tls=settings.secure_cookies
     )
-    if settings.trusted_proxies:
-        wrapped = ProxyFix(wrapped, x_for=settings.trusted_proxies, x_proto=settings.trusted_proxies)
+    # Production has a proxy for TLS. Address ranges rely on no such assumption: see `routing.desks`.
+    if proxies := settings.trusted_proxies or int(settings.mode == "production"):
+        wrapped = ProxyFix(wrapped, x_for=proxies, x_proto=proxies)
     app.wsgi_app = wrapped  # type: ignore[method-assign]
 
 

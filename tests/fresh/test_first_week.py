@@ -86,7 +86,6 @@ def week(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Week]:
         given |= {
             "SSL_CERT_FILE": str(authority),
             "QIAOTOU_PUBLIC_URL": f"https://127.0.0.1:{port}",
-            "QIAOTOU_TRUSTED_PROXIES": "1",
         }
         run = runner(cell, given)
         try:

@@ -162,6 +162,19 @@ def test_an_undeclared_proxy_in_the_office_does_not_admit_everybody(tmp_path: Pa
     assert "QIAOTOU_TRUSTED_PROXIES" in sign_in(cell, "clerk").get_json()["detail"]
 
 
+@pytest.mark.parametrize(("networks", "outcome"), [("", "succeeded"), (OFFICE, "address_not_allowed")])
+def test_production_tells_clients_apart_behind_an_undeclared_proxy_but_admits_none_by_address(
+    tmp_path: Path, networks: str, outcome: str
+) -> None:
+    app = create_app(
+        GatewaySettings(media_dir=str(tmp_path), mode="production", file_key="k" * 32), FakeRpc()
+    )
+    cell = Cell(tmp_path, app=app, desk_networks=networks)
+    move_to(cell, "127.0.0.1", HTTP_X_FORWARDED_FOR=f"{OUTSIDE}, {INSIDE}")
+    sign_in(cell, "clerk")
+    assert [(each.address, each.outcome) for each in cell.sign_ins.kept] == [(INSIDE, outcome)]
+
+
 def test_behind_a_proxy_only_the_address_that_it_added_counts(tmp_path: Path) -> None:
     app = create_app(GatewaySettings(media_dir=str(tmp_path), trusted_proxies=1), FakeRpc())
     cell = Cell(tmp_path, app=app, desk_networks=OFFICE, trusted_proxies=1)
