@@ -9,11 +9,12 @@ ARG QIAOTOU_PACKAGE_MIRROR=
 COPY deploy/use_mirror.sh /opt/use_mirror.sh
 RUN sh -e /opt/use_mirror.sh "$QIAOTOU_PACKAGE_MIRROR" \
     && apt-get update \
-    && apt-get install -y --no-install-recommends ca-certificates curl libmagic1 ffmpeg \
+    && apt-get install -y --no-install-recommends ca-certificates curl libmagic1 ffmpeg restic openssh-client \
         libffi8 libsqlite3-0 netbase tzdata \
     && rm -rf /var/lib/apt/lists/* \
     && useradd --system --uid 10001 --no-create-home qiaotou \
-    && install -d -o qiaotou /cell /cell/run /cell/log /cell/media /cell/postgres /cell/vote-keys /definitions \
+    && install -d -o qiaotou /cell /cell/run /cell/log /cell/media /cell/postgres /cell/vote-keys \
+        /cell/backups /cell/backup-keys /definitions \
         /settings /settings/registry /settings/intake /settings/dispatch /settings/governance /settings/notify \
         /settings/relay /settings/live /settings/gateway /settings/grafana \
     && /usr/local/bin/python3 -m venv /opt/qiaotou

@@ -146,12 +146,9 @@ services:
 
   backup:
     <<: *image
-    profiles: [backup]
     restart: unless-stopped
     stop_grace_period: 30s
-    command: >-
-      python -m ops.container_init /cell/log/backup.log
-      python -m ops.container backup --into /backups --keys /keys/qiaotou-keys.json --keep-days ${QIAOTOU_BACKUP_KEEP_DAYS:-28}
+    command: python -m ops.container_init /cell/log/backup.log python -m ops.container backup
     environment: *administration
     volumes:
       - cell:/cell
@@ -159,13 +156,11 @@ services:
       - media:/cell/media
       - vote-keys:/cell/vote-keys
       - registry:/settings/registry
-      # Where the gateway looks for the time of the last backup.
-      - run:/gateway
-      - &backups ${QIAOTOU_BACKUPS:-/var/backups/qiaotou}:/backups
-      - &keys ${QIAOTOU_KEYS:-/media/usb/qiaotou}:/keys
+      - &backups ${QIAOTOU_BACKUPS:-backups}:/cell/backups
+      - &keys ${QIAOTOU_KEYS:-backup-keys}:/cell/backup-keys
     depends_on:
       first-cases: { condition: service_completed_successfully }
-    healthcheck: { test: ["CMD", "test", "!", "-e", "/gateway/backup-failed"], interval: 10s }
+    healthcheck: { test: ["CMD", "test", "!", "-e", "/cell/log/backup-failed"], interval: 10s }
 
   # Only by `docker compose run`, while all others are down. As root, since it replaces the servers' files.
   restore:
@@ -222,4 +217,4 @@ services:
 
 volumes:
   { cell: , media: , run: , definitions: , registry: , intake: , dispatch: , governance: , notify: , relay: , live: , gateway: , postgres: , rabbitmq: , prometheus: , grafana: ,
-    grafana-password: , vote-keys: , log: , postgres-log: , rabbitmq-log: }
+    grafana-password: , vote-keys: , backups: , backup-keys: , log: , postgres-log: , rabbitmq-log: }

@@ -3,7 +3,7 @@
 from datetime import datetime
 from pathlib import Path
 
-# The start of the last off-site backup; before the first one, the time of the set-up.
+# Exists if the last backup and its keys went to another disk.
 OFFSITE = "last-offsite-backup"
 # The last successful restore into a scratch cell.
 CHECKED = "last-backup-check"

@@ -21,6 +21,7 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     backup, and `alerts_record` the file of alerts already e-mailed. `map_…` describe a map service's tiles.
     `verification_files` are those by which WeChat and WeCom check that the domain is the district's.
     `samples_journal` is a file that exists while a demo loads its sample data.
+    `external_backup` says how a database server of the operator's own is backed up.
     `trial` is set in a trial copy, which sends nothing and says so on every page.
     `metrics_dir` is a local folder for the workers' metrics, by default `media_dir`. `hosts_file` lists the
     hosts of a cell that has several.
@@ -50,6 +51,7 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     prometheus_url: str = ""
     own_prometheus: str = ""
     backup_record: str = ""
+    external_backup: str = ""
     alerts_record: str = ""
     # The folder in which the watchdog records its restarts.
     hangs_folder: str = ""

@@ -40,6 +40,10 @@ PORTS = (
 )
 PREFERRED_GATEWAY_PORT = 8480
 GATEWAY_HOST = "QIAOTOU_GATEWAY_HOST"
+# Set in the containers of docker-compose.yml that have the cell's folder.
+COMPOSED = "QIAOTOU_COMPOSED"
+# The folders of the backups and of their keys, until the operator names places on another machine.
+BACKUPS, BACKUP_KEYS = "backups", "backup-keys"
 # A file that names the copy which has replaced a cell.
 MOVED_TO = "moved-to"
 # A file that marks a cell as a trial copy.
@@ -95,7 +99,7 @@ class Cell:
 
     @property
     def is_trial(self) -> bool:
-        """Whether the cell is a copy made by `restore --trial`, from which nothing may be sent."""
+        """Whether the cell is a restored copy, from which nothing may be sent."""
         return (self.shared / TRIAL).exists()
 
     def refuse_if_trial(self, what: str) -> None:
@@ -103,7 +107,7 @@ class Cell:
         if self.is_trial:
             raise OperatorError(
                 f"{self.folder} is a trial copy, which {what}. Name the live cell with --cell. To replace a "
-                "lost cell, restore into an empty folder without --trial."
+                "lost cell, restore into an empty folder with --live."
             )
 
     def update_file(self, **fields: object) -> None:
@@ -176,8 +180,8 @@ class Cell:
 
     @property
     def backup_record(self) -> Path:
-        """The file with the time of the last backup."""
-        return self.run / "last-backup"
+        """The file with the time of the last backup. Containers share only the volume of the logs."""
+        return (self.logs if os.environ.get(COMPOSED) else self.run) / "last-backup"
 
     @property
     def digest(self) -> str:

@@ -17,6 +17,7 @@ from ops.admin.publication import publish
 from ops.cell import REPOSITORY, Cell
 from ops.commands.account import commands as account
 from ops.commands.audit import check as audit
+from ops.commands.backup import commands as backup
 from ops.commands.calendar import commands as calendar
 from ops.commands.clock import commands as clock
 from ops.commands.common import (
@@ -33,13 +34,12 @@ from ops.commands.district import district
 from ops.commands.hosts import commands as hosts
 from ops.commands.init import init
 from ops.commands.offline import install_packages, offline
-from ops.commands.offsite import commands as offsite
 from ops.commands.open311 import commands as open311
 from ops.commands.parked import commands as parked
 from ops.commands.people import import_, sample_
 from ops.commands.processes import processes
-from ops.commands.recovery import backup, restore
 from ops.commands.reference import commands as reference
+from ops.commands.restore import restore
 from ops.commands.settings import commands as settings
 from ops.commands.up import down, up
 from ops.errors import OperatorError
@@ -296,7 +296,6 @@ for command in (
     department,
     backup,
     restore,
-    offsite,
     calendar,
     reference,
     open311,

@@ -15,13 +15,13 @@ import psycopg
 from deploy.prometheus import targets
 from ops import container_init, definitions
 from ops.cell import PROCESSES, SERVICES, Cell
-from ops.commands import nightly, volumes
+from ops.commands import volumes
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.process_counts import get_kind, read_counts
 from ops.program import CELL_VARIABLE, Program
-from ops.runtime import clear_ballots, department_settings, first_cases
+from ops.runtime import backup_schedule, clear_ballots, department_settings, first_cases
 from ops.runtime.display import Display
 from ops.runtime.mode import DEMO, PRODUCTION, read_requested_mode, resolve_mode
 from ops.runtime.processes import Wiring, build_applications, format_scrape_targets
@@ -34,8 +34,6 @@ from ops.waiting import wait_until
 
 _METRICS_PORT, _HTTP_PORT = "9100", "8480"
 _DATABASE_S = 60
-# The gateway's folder `run`, as the container `backup` sees it.
-_GATEWAY_RUN = Path("/gateway")
 
 
 def main(arguments: list[str]) -> int:
@@ -51,7 +49,7 @@ def main(arguments: list[str]) -> int:
             add_first_cases(Cell(folder))
             return 0
         if name == "backup":
-            nightly.run(Cell(folder), options, shared=_GATEWAY_RUN)
+            backup_schedule.run(Cell(folder))
             return 0
         if name == "restore":
             return volumes.restore(folder, options)

@@ -6,8 +6,8 @@ from pathlib import Path
 
 from ops.errors import OperatorError
 
-# Monitoring scripts and cron jobs run these as root, and must not stop unnoticed.
-_OPEN_TO_ROOT = frozenset({"status", "doctor", "backup"})
+# Monitoring scripts run these as root, and must not stop unnoticed.
+_OPEN_TO_ROOT = frozenset({"status", "doctor"})
 
 
 def check_owner(folder: Path, command: str) -> None:

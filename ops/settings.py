@@ -10,8 +10,7 @@ import msgspec
 from gateway.identity.settings import VARIABLES as IDENTITY_PROVIDER
 from gateway.speech.settings import VARIABLES as SPEECH_SERVER
 from ops import cell_file
-from ops.cell import SECRET_SETTING, Cell, LostSecretsError
-from ops.servers import composed
+from ops.cell import COMPOSED, SECRET_SETTING, Cell, LostSecretsError
 from services.registry.messaging.delivery.settings import VARIABLES as DELIVERY
 
 # Every process of the cell gets these.
@@ -49,6 +48,7 @@ NAMES = frozenset(
         "QIAOTOU_BROKER_TLS_KEY",
         "QIAOTOU_DEPARTMENTS_API",
         "QIAOTOU_DEPARTMENTS_BROKER",
+        "QIAOTOU_EXTERNAL_BACKUP",
         "QIAOTOU_HEARTBEAT_URL",
         "QIAOTOU_PROMETHEUS",
         "QIAOTOU_PROMETHEUS_URL",
@@ -202,4 +202,4 @@ def encode_for_backup(cell: Cell) -> bytes:
 
 def is_in_container() -> bool:
     """Return whether Compose runs this command; its own files hold the settings then."""
-    return bool(os.environ.get(composed.VARIABLE))
+    return bool(os.environ.get(COMPOSED))

@@ -74,13 +74,13 @@ groups:
         labels: { severity: ticket }
         annotations: { runbook_url: docs/runbook/alerts-not-mailed.md }
 
-      - alert: BackupOld
-        expr: qiaotou_backup_age_seconds > 2 * 86400
+      - alert: NoOffsiteBackup
+        expr: qiaotou_offsite_backup_missing > 0
         labels: { severity: ticket }
         annotations: { runbook_url: docs/runbook/backup-old.md }
 
       - alert: BackupFailing
-        expr: qiaotou_offsite_backup_age_seconds > 45 * 60
+        expr: qiaotou_backup_age_seconds > 45 * 60
         for: 5m
         labels: { severity: page }
         annotations: { runbook_url: docs/runbook/backup-old.md }

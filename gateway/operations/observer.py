@@ -37,7 +37,7 @@ _SHOWN = frozenset(
 _EARLY = timedelta(seconds=5)
 _UNREAD = "DepartmentReadsNothing"
 # A trial copy makes no backups, and no department connects to it.
-_NOT_IN_A_TRIAL = ("BackupOld", "BackupFailing", _UNREAD, "DepartmentDoesNotTakeItsOrders")
+_NOT_IN_A_TRIAL = ("NoOffsiteBackup", "BackupFailing", _UNREAD, "DepartmentDoesNotTakeItsOrders")
 # The only metric of an `unless` that the gateway does not compute itself.
 _RELAY_STANDBY = "qiaotou_relay_standby"
 _ORDER = list(Urgency)
@@ -183,7 +183,8 @@ def create_observer(settings: GatewaySettings, further: Callable[[], Sequence[Sa
         rules=rules,
         upkeep=Upkeep(
             settings.backup_record,
-            expected=settings.mode == "production",
+            expected=settings.mode == "production"
+            and bool(settings.backup_record or not settings.external_backup),
             broker_certificate=settings.broker_certificate,
             hangs=settings.hangs_folder,
         ),

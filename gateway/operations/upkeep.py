@@ -9,7 +9,7 @@ from cryptography import x509
 from gateway import backup_records
 from gateway.operations.samples import Sample
 
-BACKUP, OFFSITE = "qiaotou_backup_age_seconds", "qiaotou_offsite_backup_age_seconds"
+BACKUP, NO_OFFSITE = "qiaotou_backup_age_seconds", "qiaotou_offsite_backup_missing"
 BROKER_CERTIFICATE = "qiaotou_broker_certificate_left_seconds"
 HANG = "qiaotou_hang_age_seconds"
 
@@ -17,8 +17,8 @@ HANG = "qiaotou_hang_age_seconds"
 class Upkeep:
     """Reads the records of a cell.
 
-    `record` is the file with the time of the last `./qiaotou backup`; without it, backups are made
-    externally. If a backup is `expected` and there is none, its age is that of the cell. `hangs` is the
+    `record` is the file with the time of the last `./qiaotou backup`; without it, the database server is the
+    operator's own. If a backup is `expected` and there is none, its age is that of the cell. `hangs` is the
     watchdog's folder.
     """
 
@@ -50,17 +50,15 @@ class Upkeep:
 
     def _measure_backups(self, now: datetime) -> list[Sample]:
         if self._record is None:
-            return []
+            return [Sample(NO_OFFSITE, {}, self._expected)]
         self.backed_up_at = backup_records.read(self._record) or self.backed_up_at
         self.backup_checked_at = backup_records.read(self._record.with_name(backup_records.CHECKED))
         since = backup_records.read(self._record.with_name(backup_records.DUE_SINCE)) or self._started_at
-        times = {
-            OFFSITE: backup_records.read(self._record.with_name(backup_records.OFFSITE)),
-            BACKUP: self.backed_up_at or (since if self._expected else None),
-        }
-        return [
-            Sample(name, {}, (now - max(at, since or at)).total_seconds()) for name, at in times.items() if at
-        ]
+        if not self._expected:
+            return []
+        is_offsite = self._record.with_name(backup_records.OFFSITE).exists()
+        latest = max(filter(None, (self.backed_up_at, since)), default=now)
+        return [Sample(BACKUP, {}, (now - latest).total_seconds()), Sample(NO_OFFSITE, {}, not is_offsite)]
 
 
 def _measure_broker_expiry(file: str, now: datetime) -> list[Sample]:

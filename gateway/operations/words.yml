@@ -360,29 +360,28 @@ AlertsNotMailed:
     zh: "现在只有打开“运行”页的人能看到告警。在服务器上运行 ./qiaotou doctor，看邮件服务器为什么拒绝。"
     en: "Only people with the operations page open see alerts now. Run ./qiaotou doctor on the server to see why the mail server refuses."
 
-BackupOld:
+NoOffsiteBackup:
   subject:
-    zh: "备份间隔"
-    en: "Time since the last backup"
-  figure: days
+    zh: "异机备份"
+    en: "Backups on another machine"
   title:
-    zh: "两天没有备份了"
-    en: "There has been no backup for two days"
+    zh: "还没有存在别的机器上的备份"
+    en: "There is no backup on another machine"
   advice:
-    zh: "机器坏了，上次备份以后的内容就找不回来。请查明备份为什么没有运行；还没设置自动备份的，请运行 ./qiaotou offsite setup。"
-    en: "If the machine breaks, everything since the last one is lost. Find out why backups do not run, or set them up: ./qiaotou offsite setup."
+    zh: "这台服务器的硬盘一坏，数据就全没了。请在服务器上运行 ./qiaotou backup setup。数据库是自己另装的，请把它的备份办法写进设置 QIAOTOU_EXTERNAL_BACKUP。"
+    en: "If this server's disk breaks, all data is lost. Run ./qiaotou backup setup on the server. With a PostgreSQL of your own, say how it is backed up in the setting QIAOTOU_EXTERNAL_BACKUP."
 
 BackupFailing:
   subject:
-    zh: "异机备份"
-    en: "Off-site backups"
+    zh: "自动备份"
+    en: "Automatic backups"
   figure: lasting
   title:
     zh: "自动备份没有成功"
     en: "Automatic backups are failing"
   advice:
-    zh: "请在服务器上运行 ./qiaotou offsite backup 查看原因，多半是备份机连不上或者空间满了。排除后，备份会自动继续。"
-    en: "Run ./qiaotou offsite backup on the server to see why. Usually the other machine is unreachable or full. Once that is fixed, backups go on by themselves."
+    zh: "请在服务器上运行 ./qiaotou backup 查看原因，多半是备份机连不上或者空间满了。排除后，备份会自动继续。"
+    en: "Run ./qiaotou backup on the server to see why. Usually the other machine is unreachable or full. Once that is fixed, backups go on by themselves."
 
 HolidaysMissing:
   subject:

@@ -7,6 +7,7 @@ import os
 import shutil
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 
 import msgspec
@@ -28,6 +29,7 @@ from ops.failures import describe
 from ops.parked.unhandled import open_unhandled_messages
 from ops.ports import is_free
 from ops.program import CELL_VARIABLE, find_processes
+from ops.runtime.backup_schedule import get_failure_file
 from ops.runtime.delivery import find_problems, read_environment, read_settings
 from ops.runtime.identity import read_provider
 from ops.runtime.mode import PRODUCTION, refuse_missing_production
@@ -89,6 +91,7 @@ def examine(cell: Cell) -> Report:
     """Check the machine and, as far as possible, the cell."""
     report = Report(findings=_check_machine(lambda: check_disk(cell)))
     try:
+        report.findings.extend(_check_backup(cell))
         # `extend` keeps the findings that came before an error.
         if Supervisor(cell).is_running():
             report.components = list_components(cell)
@@ -104,10 +107,22 @@ def examine(cell: Cell) -> Report:
     return report
 
 
+def _check_backup(cell: Cell) -> Iterator[Finding]:
+    """Yield the reason why the latest backup has failed; the alert waits until several have."""
+    with suppress(FileNotFoundError):
+        reason = get_failure_file(cell).read_text(encoding="utf-8")
+        yield Finding(
+            BAD,
+            "backup",
+            f"has failed. {reason}",
+            "最近一次备份失败了。见 docs/runbook/backup-old.zh-CN.md。",
+        )
+
+
 def _list_dates(state: Operations) -> Iterator[Finding]:
     """Yield the dates that the operations page shows, except those that an alert is about."""
     alerts = {each.alert for each in state.problems}
-    if state.backed_up_at and alerts.isdisjoint({"BackupOld", "BackupFailing"}):
+    if state.backed_up_at and "BackupFailing" not in alerts:
         yield Finding(GOOD, "last backup", f"{state.backed_up_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}")
     if state.certificate_until and alerts.isdisjoint({"CertificateEnds", "CertificateUntrusted"}):
         yield Finding(GOOD, "certificate", f"valid until {state.certificate_until:%Y-%m-%d}")

@@ -1,5 +1,6 @@
 """Initialises a production cell: its databases, its keys with a backup copy, and its administrator."""
 
+import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -9,7 +10,7 @@ from contracts.registry.commands.accounts import OpenAccount
 from contracts.registry.commands.district import NameDistrict
 from ops import definitions, settings
 from ops.admin.district import DistrictAdmin
-from ops.cell import Cell
+from ops.cell import BACKUP_KEYS, BACKUPS, Cell
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram, end_processes
@@ -27,6 +28,7 @@ from ops.runtime.startup import (
     seed,
 )
 from ops.runtime.supervision import Supervisor
+from ops.servers import debian
 from ops.servers.servers import Servers, read_servers_from_environment, save_servers
 from services.registry.accounts.first_administrator import (
     AdministratorExists,
@@ -68,6 +70,8 @@ class Initialisation:
         """Prepare the cell, which is stopped afterwards. Raises: OperatorError."""
         if self._replace_demo:
             delete_data(self._cell)
+            for name in (BACKUPS, BACKUP_KEYS):
+                shutil.rmtree(self._cell.folder / name, ignore_errors=True)
             self._cell.reset_identity()
             self._cell = Cell(self._cell.folder)
         self._cell.save_mode(mode.PRODUCTION)
@@ -75,6 +79,7 @@ class Initialisation:
         install_packages(self._cell, self._display, configured)
         install_optional_packages(self._display)
         if "DATABASE_URL" not in configured:
+            debian.install_restic()
             end_processes(self._cell.folder)
             self._cell.replace_taken_ports()
         servers = Servers(self._cell)

@@ -94,15 +94,19 @@ def require_cell(folder: Path) -> Cell:
 
 
 def confirm(question: str, zh: str = "") -> None:
-    """Ask a question that is answered in English or Chinese. Raises: click.Abort unless the answer is yes."""
+    """Ask whether to go on. Raises: click.Abort unless the answer is yes."""
+    if not is_confirmed(question, zh):
+        raise click.Abort
+
+
+def is_confirmed(question: str, zh: str = "") -> bool:
+    """Ask a question that is answered in English or Chinese; no answer means no."""
     if zh:
         click.echo(zh)
     while True:
         answer = click.prompt(question, default="n", show_default=False, prompt_suffix=" [y/N]: ")
-        if answer.strip().lower() in _YES:
-            return
-        if answer.strip().lower() in _NO:
-            raise click.Abort
+        if answer.strip().lower() in (*_YES, *_NO):
+            return answer.strip().lower() in _YES
         click.echo("Answer y or n. 请输入“是”或“否”。")
 
 

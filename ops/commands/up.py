@@ -8,6 +8,7 @@ from click.core import ParameterSource
 
 from chassis.config import MODES
 from ops import settings
+from ops.backup import target
 from ops.cell import Cell, SharedFolderError
 from ops.commands.common import (
     cell_option,
@@ -19,15 +20,14 @@ from ops.commands.common import (
     save_shell_settings,
 )
 from ops.errors import OperatorError
-from ops.offsite import target
 from ops.program import end_processes
 from ops.recovery import trial
 from ops.runtime import address, auto_replies, first_cases, systemd
+from ops.runtime.backup_schedule import get_target_file
 from ops.runtime.department_settings import format_load_command, get_api_url
 from ops.runtime.display import Display
 from ops.runtime.mode import DEMO, PRODUCTION, read_requested_mode, refuse_missing_production, resolve_mode
 from ops.runtime.monitoring import apply_prometheus_choice
-from ops.runtime.offsite_schedule import get_target_file
 from ops.runtime.processes import DIRECT, STOP_STAGES, Wiring
 from ops.runtime.startup import Startup, install_optional_packages
 from ops.runtime.status import OK, Component, list_components
@@ -97,14 +97,14 @@ def up(
         _show_summary(cell, display, lan=False)
         _fill_demo(cell, display, empty=empty)
         apply_prometheus_choice(cell, display, wanted=prometheus)
-        install_optional_packages(display)
+        _finish(cell, display)
         return
     try:
         _show_summary(cell, display, lan=lan)
         _fill_demo(cell, display, empty=empty)
         # After the samples: their weeks of cases would be one spike that dwarfs every curve.
         apply_prometheus_choice(cell, display, wanted=prometheus)
-        install_optional_packages(display)
+        _finish(cell, display)
         if not detach:
             _wait_until_stopped(cell, display)
     except KeyboardInterrupt:
@@ -136,6 +136,13 @@ def _join_running_cell(cell: Cell, display: Display, port: int | None) -> None:
     if systemd.is_service():
         systemd.record_start(cell)
         display.warning("The service guards it from now on. A restart puts it into the service's sandbox.")
+
+
+def _finish(cell: Cell, display: Display) -> None:
+    """Install what the cell can do without, and let the last lines say if it is a copy."""
+    install_optional_packages(display)
+    if cell.is_trial:
+        trial.show_notice(cell, display)
 
 
 def _fill_demo(cell: Cell, display: Display, *, empty: bool) -> None:
@@ -175,9 +182,7 @@ def _show_summary(cell: Cell, display: Display, *, lan: bool) -> None:
         display.print_logins()
         display.print()
     _show_next_steps(cell, display, found)
-    if cell.is_trial:
-        display.warning(trial.NOTICE)
-    elif get_target_file(cell).exists():
+    if get_target_file(cell).exists():
         try:
             target.load_as_writer(cell)
         except OperatorError as error:

@@ -15,8 +15,8 @@ import click
 import psycopg
 from psycopg import sql
 
-from ops.cell import Cell
-from ops.commands.recovery import restore as restore_command
+from ops.cell import BACKUP_KEYS, BACKUPS, Cell
+from ops.commands.restore import restore as restore_command
 from ops.errors import OperatorError
 from ops.ports import is_listening
 from ops.program import RunningProgram
@@ -39,13 +39,8 @@ def restore(folder: Path, options: Sequence[str]) -> int:
     """
     try:
         with restore_command.make_context("docker compose run --rm restore", list(options)) as context:
-            if context.params["is_trial"]:
-                raise OperatorError(
-                    "Containers take their settings from the .env files, so a copy in them would send. Run "
-                    "./qiaotou restore --trial outside them."
-                )
             _check_servers_are_down()
-            has_backup = context.params["out"] is not None
+            has_backup = context.params["out"] is not None or not Path(context.params["keys"] or "").is_file()
             if has_backup and not context.params["replace"]:
                 _check_volumes_are_empty(folder)
             password = composed.read_password()
@@ -89,7 +84,7 @@ def _treat_as_private_cell(folder: Path) -> Iterator[None]:
         cell = Cell(folder)
         save_servers(cell)
         for path in (*folder.iterdir(), period_keys.get_path(cell).parent):
-            if path not in volumes:
+            if path not in volumes and path.name not in (BACKUPS, BACKUP_KEYS):
                 _change_owner(path, _USER)
         for path, before in volumes.items():
             os.chown(path, before.st_uid, before.st_gid)

@@ -1,45 +1,15 @@
-"""Packs folders into archives, unpacks them, and makes files durable."""
+"""Unpacks archives, copies folders, and makes files durable."""
 
 import os
 import pwd
 import shutil
 import tarfile
-from collections.abc import Collection
 from contextlib import suppress
 from pathlib import Path
 
-from gateway.media.storage import list_files_below
 from ops.errors import OperatorError
 
 DIRECTORY_MODE, FILE_MODE = 0o700, 0o600
-
-
-def pack(folder: Path, archive: Path, *, without: Collection[str] = ()) -> int:
-    """Write the files of a folder into an archive; return their number.
-
-    Files that disappear meanwhile are left out, as are folders with the names in `without`.
-    """
-    number = 0
-    with archive.open("xb") as file:
-        with tarfile.open(fileobj=file, mode="w|", format=tarfile.PAX_FORMAT) as tar:
-            for path in list_files_below(folder, without=without):
-                number += _add_file(tar, path, str(path.relative_to(folder)))
-        file.flush()
-        os.fsync(file.fileno())
-    return number
-
-
-def _add_file(tar: tarfile.TarFile, path: Path, name: str) -> bool:
-    """Add a file to an archive; return False if the file has disappeared."""
-    try:
-        file = path.open("rb")
-    except FileNotFoundError:
-        return False
-    with file:
-        info = tarfile.TarInfo(name)
-        info.size, info.mode = os.fstat(file.fileno()).st_size, FILE_MODE
-        tar.addfile(info, file)
-    return True
 
 
 def unpack(archive: Path, folder: Path, *, user: str | None) -> None:
@@ -92,11 +62,12 @@ def copy(source: Path, folder: Path, *, user: str | None, link: bool = False) ->
         into.mkdir(mode=DIRECTORY_MODE, exist_ok=True)
         os.chown(into, *owner)
         for name in names:
-            _copy_file(Path(root, name), into / name, link=link)
+            copy_file(Path(root, name), into / name, link=link)
             os.chown(into / name, *owner)
 
 
-def _copy_file(source: Path, path: Path, *, link: bool) -> None:
+def copy_file(source: Path, path: Path, *, link: bool) -> None:
+    """Copy a plain file; with `link`, as a hard link where the disk allows it. Raises: OperatorError."""
     if source.is_symlink() or not source.is_file():
         raise OperatorError(f"{source} is not a plain file, as all files of a backup are.")
     if link:
@@ -113,12 +84,6 @@ def write(path: Path, content: bytes) -> None:
         file.write(content)
         file.flush()
         os.fsync(file.fileno())
-
-
-def sync_folders(folder: Path) -> None:
-    """Make the entries of a folder and of all its subfolders durable."""
-    for each in (folder, *(path for path in folder.rglob("*") if path.is_dir())):
-        sync_folder(each)
 
 
 def sync_folder(folder: Path) -> None:

@@ -11,6 +11,7 @@ import msgspec
 
 from ops.errors import OperatorError
 
+# A folder of archives, as releases up to 0.5.0 wrote it.
 FORMAT = "qiaotou-backup/1"
 # Plain files instead of archives, for restic. PostgreSQL's own manifest has the hashes of the cluster.
 PLAIN_FORMAT, MEDIA_FOLDER = "qiaotou-plain-backup/1", "media"
@@ -88,7 +89,7 @@ def read(folder: Path) -> Manifest:
     except msgspec.MsgspecError as error:
         raise OperatorError(f"{path} cannot be read: {error}.") from error
     if manifest.format not in _NEEDED_BY_FORMAT:
-        raise OperatorError(f"{path} has the format {manifest.format}; this version reads {FORMAT}.")
+        raise OperatorError(f"{path} has the format {manifest.format}; this version reads {PLAIN_FORMAT}.")
     if missing := _NEEDED_BY_FORMAT[manifest.format] - manifest.files.keys():
         raise OperatorError(f"{path} lacks {', '.join(sorted(missing))}.")
     return manifest

@@ -15,7 +15,7 @@ from ops.cell import DATABASES, Cell, LostSecretsError
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram, end_processes, get_base_environment, run_module
-from ops.recovery import archive, ballot_file, keys, manifest, nameless, vote_keys, votes
+from ops.recovery import archive, ballot_file, keys, manifest, media, nameless, vote_keys, votes
 from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
@@ -56,12 +56,14 @@ class Restore:
         self._cell = cell
         self._display = display
 
-    def run(self, folder: Path, keys_file: Path) -> RestoreResult:
+    def run(self, folder: Path, keys_file: Path, *, live_media: Path | None = None) -> RestoreResult:
         """Restore everything; the cell is stopped afterwards.
+
+        A backup without media takes them from `live_media`, or else keeps those that the cell has.
 
         Raises: OperatorError, without any change if backup, keys, software and cell do not match.
         """
-        check_cell_is_empty(self._cell)
+        check_cell_is_empty(self._cell, keeps_media=not media.is_in(folder))
         stage = self._display.stage
         with stage("Verifying backup"):
             found, held = check_backup(self._cell, folder, keys_file)
@@ -93,7 +95,8 @@ class Restore:
                 f"Another program uses port {found.ports['gateway']}, so the restored cell has port "
                 f"{self._cell.ports['gateway']}. ./qiaotou up --port changes it."
             )
-        restored = self._resume(found, ballots, postgres)
+        source = None if media.is_in(folder) else live_media or self._cell.media
+        restored = self._resume(found, ballots, postgres, source)
         os.sync()
         get_restore_marker(self._cell).unlink()
         return restored
@@ -129,7 +132,11 @@ class Restore:
             raise OperatorError(f"pg_verifybackup: {checked.stderr.strip()[-1500:]}")
 
     def _resume(
-        self, found: Manifest, ballots: Sequence[SecretBallot], postgres: PostgresServer
+        self,
+        found: Manifest,
+        ballots: Sequence[SecretBallot],
+        postgres: PostgresServer,
+        live_media: Path | None,
     ) -> RestoreResult:
         """Start only the databases, and prepare them for an empty broker."""
         stage = self._display.stage
@@ -146,13 +153,13 @@ class Restore:
                 known_until=found.began_at,
                 ballots=ballots,
             )
-            return RestoreResult(found, rolled_back, self._count_missing_files(servers))
+            uploads, folder = list_upload_files(servers), self._cell.media
+            if live_media is not None:
+                media.match(folder, {path for each in uploads for path in each}, source=live_media)
+            missing = sum(any(not (folder / path).is_file() for path in each) for each in uploads)
+            return RestoreResult(found, rolled_back, missing)
         finally:
             running.stop()
-
-    def _count_missing_files(self, servers: Servers) -> int:
-        media = self._cell.media
-        return sum(any(not (media / path).is_file() for path in each) for each in list_upload_files(servers))
 
 
 def list_upload_files(servers: Servers) -> list[list[str]]:
@@ -205,8 +212,7 @@ def finish_external_restore(cell: Cell, display: Display) -> RollbackResult:
         raise OperatorError("The cell is running. Stop it with ./qiaotou down.")
     if "DATABASE_URL" not in read_servers_from_environment():
         raise OperatorError(
-            "DATABASE_URL is not set. The cell's own database is restored with ./qiaotou restore OUT "
-            "--keys FILE."
+            "DATABASE_URL is not set. The cell's own database is restored with ./qiaotou restore --replace."
         )
     save_servers(cell)
     servers = Servers(cell)
@@ -237,8 +243,10 @@ def restore_secrets_only(cell: Cell, keys_file: Path) -> None:
         period_keys.restore_from(cell, held.periods)
         return
     if known:
-        raise OperatorError(f"{cell.folder} has its secrets. Name a backup, too, to restore its data.")
-    raise OperatorError(f"{cell.folder} is empty. Name the backup, too: ./qiaotou restore OUT --keys FILE.")
+        raise OperatorError(f"{cell.folder} has its secrets. To restore its data, leave out --keys.")
+    raise OperatorError(
+        f"{cell.folder} is empty. To restore a backup, give --keys the folder that holds this file."
+    )
 
 
 def check_backup(cell: Cell, folder: Path, keys_file: Path) -> tuple[Manifest, Keys]:
@@ -271,14 +279,14 @@ def _provide_servers(cell: Cell, major: int) -> None:
         )
 
 
-def check_cell_is_empty(cell: Cell) -> None:
+def check_cell_is_empty(cell: Cell, *, keeps_media: bool = False) -> None:
     """Check that no data would be lost. Raises: OperatorError."""
     check_restore_complete(cell)
     if Supervisor(cell).is_running():
         raise OperatorError(
             "The cell is running. Add --replace to replace its data, or name another folder with --cell."
         )
-    if cell.has_data() or any(cell.media.iterdir()) or cell.read_generated_secrets():
+    if cell.has_data() or (any(cell.media.iterdir()) and not keeps_media) or cell.read_generated_secrets():
         raise OperatorError(
             f"{cell.folder} is not empty. Name another folder with --cell, or delete its data with --replace."
         )

@@ -6,11 +6,7 @@ from contextlib import contextmanager
 from ops import settings
 from ops.cell import TRIAL, Cell
 from ops.errors import OperatorError
-
-NOTICE = (
-    "This is a trial copy 演练副本. It sends nothing, makes no backups, and admits no department from "
-    "another machine."
-)
+from ops.runtime.display import Display
 
 
 def check_folder(cell: Cell, *, is_trial: bool) -> None:
@@ -20,13 +16,13 @@ def check_folder(cell: Cell, *, is_trial: bool) -> None:
     """
     if cell.is_trial and not is_trial:
         raise OperatorError(
-            f"{cell.folder} is a trial copy. Add --trial to try another backup there. For a real restore, "
-            "stop and delete it, or name another folder with --cell."
+            f"{cell.folder} is a trial copy, and stays one. For the live cell, stop and delete it first, or "
+            "name another folder with --cell."
         )
     if is_trial and not cell.is_trial and _is_in_use(cell):
         raise OperatorError(
-            f"{cell.folder} is not empty, and a trial must not replace anything. Name a new folder with "
-            "--cell, and the keys with --keys."
+            f"{cell.folder} is not empty, and a copy must not replace anything. For a copy, name a new "
+            "folder with --cell. For the district's live cell, add --live --replace."
         )
 
 
@@ -44,6 +40,17 @@ def hide_live_settings(*, is_trial: bool) -> Iterator[None]:
         yield
 
 
-def mark(cell: Cell) -> None:
-    """Make an empty cell a trial copy, for good."""
-    (cell.shared / TRIAL).write_text(f"{NOTICE}\n", encoding="utf-8")
+def mark(cell: Cell, *, live_command: str) -> None:
+    """Make an empty cell a trial copy, for good. `live_command` restores the live cell from that backup."""
+    (cell.shared / TRIAL).write_text(f"{live_command}\n", encoding="utf-8")
+
+
+def show_notice(cell: Cell, display: Display) -> None:
+    """Say that the cell is a copy, and what to run if the live one is lost."""
+    display.warning(
+        "This is a trial copy: it sends nothing and makes no backups. If the district's cell is lost, run:",
+        "这是演练副本，不发消息，也不做备份。正式系统真的坏了，请运行：",
+    )
+    # Up to 0.5.0, the marker held a sentence.
+    saved = (cell.shared / TRIAL).read_text(encoding="utf-8").strip()
+    display.command(saved if saved.startswith("./") else "./qiaotou restore --live --keys PLACE")

@@ -25,7 +25,7 @@ from ops.settings import PASSED_ON
 SERVER_PROGRAMS = ("epmd", "rabbitmq", "postgres")
 # Processes that accept work stop first, servers last.
 STOP_STAGES = (
-    ("gateway", "live", "prometheus", "offsite", "watchdog"),
+    ("gateway", "live", "prometheus", "backup", "watchdog"),
     ("relay", *SERVICES),
     ("rabbitmq", "postgres"),
     ("epmd",),
@@ -210,6 +210,7 @@ def build_monitoring_variables(cell: Cell, servers: Servers) -> dict[str, str]:
         "QIAOTOU_OBSERVED": format_scrape_targets(_list_metrics_addresses(cell, servers)),
         "QIAOTOU_BROKER_CERTIFICATE": str(get_certificate_path(cell)) if servers.rabbitmq else "",
         "QIAOTOU_BACKUP_RECORD": str(cell.backup_record) if is_backed_up else "",
+        "QIAOTOU_EXTERNAL_BACKUP": os.environ.get("QIAOTOU_EXTERNAL_BACKUP", ""),
         "QIAOTOU_HANGS_FOLDER": str(watchdog.get_hangs_folder(cell)),
     }
 

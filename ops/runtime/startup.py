@@ -3,8 +3,8 @@
 import os
 import shutil
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -14,7 +14,7 @@ from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.program import Program, end_processes, run_module
-from ops.runtime import clear_ballots, hosts, offsite_schedule, production, watchdog
+from ops.runtime import backup_schedule, clear_ballots, hosts, production, watchdog
 from ops.runtime.department_settings import write_settings
 from ops.runtime.display import Display
 from ops.runtime.mode import PRODUCTION, record_mode
@@ -94,7 +94,7 @@ class Startup:
 
     def stop_applications(self) -> None:
         """Stop everything but the servers; what accepts work stops first."""
-        self._supervisor.stop([watchdog.NAME, offsite_schedule.NAME])
+        self._supervisor.stop([watchdog.NAME, backup_schedule.NAME])
         for kinds in (("gateway", "live"), ("relay", *SERVICES)):
             self._supervisor.stop(self._cell.list_process_names(kinds))
 
@@ -139,8 +139,9 @@ class Startup:
             self._supervisor.launch(names)
             self._wait_until_healthy(names)
         self._supervisor.launch([watchdog.NAME])
-        if offsite_schedule.get_target_file(self._cell).exists():
-            self._supervisor.launch([offsite_schedule.NAME])
+        # After a failed upgrade, supervisor has the programs of the earlier version.
+        if backup_schedule.is_wanted(self._cell) and backup_schedule.NAME in self._supervisor.processes():
+            self._supervisor.launch([backup_schedule.NAME])
 
     def _wait_until_healthy(self, names: Sequence[str]) -> None:
         timeout = StartupTimeout(self._supervisor, self._display)
@@ -197,7 +198,7 @@ def keep_copy_while_migrating(servers: Servers, display: Display) -> Iterator[No
 
 def build_upkeep_programs(cell: Cell) -> list[Program]:
     """Return the programs that look after a running cell."""
-    return [watchdog.build_program(cell), offsite_schedule.build_program(cell)]
+    return [watchdog.build_program(cell), backup_schedule.build_program(cell)]
 
 
 def _keep_waiting() -> None:
@@ -214,6 +215,10 @@ def install_packages(cell: Cell, display: Display, configured: Mapping[str, str]
     if debian.find_missing(broker=broker, database=database):
         with display.stage("Installing Debian packages"):
             debian.install_missing(broker=broker, database=database)
+    if backup_schedule.is_wanted(cell) and debian.find_missing_restic():
+        # A district must start without it too. Its backups then fail, and say why.
+        with display.stage("Installing restic for backups"), suppress(OperatorError):
+            debian.install_restic()
 
 
 def install_optional_packages(display: Display) -> None:
@@ -230,13 +235,16 @@ def list_data_folders(cell: Cell) -> list[Path]:
     return [cell.folder / name for name in _DATA]
 
 
-def delete_data(cell: Cell, *, keep_graphs: bool = False) -> None:
-    """Stop a cell and delete its data; make a new `Cell` of the folder afterwards. Raises: OperatorError."""
+def delete_data(cell: Cell, *, keep: Collection[str] = ()) -> None:
+    """Stop a cell and delete its data, except the folders in `keep`. Make a new `Cell` afterwards.
+
+    Raises: OperatorError.
+    """
     if cell.host_address:
         raise OperatorError(f"Other hosts may use the data in {cell.shared}. Name a new folder with --cell.")
     Supervisor(cell).shut_down(STOP_STAGES)
     for path in list_data_folders(cell):
-        if keep_graphs and path.name == "prometheus":
+        if path.name in keep:
             continue
         if path.is_symlink():
             shutil.rmtree(path.resolve(), ignore_errors=True)
@@ -259,8 +267,8 @@ def check_restore_complete(cell: Cell) -> None:
     """Refuse to start after an interrupted restore, as events may be missing. Raises: OperatorError."""
     if get_restore_marker(cell).exists():
         raise OperatorError(
-            "A restore into this cell was interrupted. Repeat it with --replace: ./qiaotou restore OUT "
-            "--keys FILE --replace; if DATABASE_URL was restored, ./qiaotou restore --after-database."
+            "A restore into this cell was interrupted. Repeat it with --replace or, if DATABASE_URL was "
+            "restored, run ./qiaotou restore --after-database."
         )
 
 

@@ -3,10 +3,8 @@
 import os
 from urllib.parse import unquote, urlsplit
 
-from ops.cell import Cell
+from ops.cell import COMPOSED, Cell
 from ops.servers.postgres import PostgresServer
-
-VARIABLE = "QIAOTOU_COMPOSED"
 
 
 class ComposedPostgres(PostgresServer):
@@ -20,7 +18,7 @@ class ComposedPostgres(PostgresServer):
 
 def is_composed() -> bool:
     """Return whether `DATABASE_URL` names the server of docker-compose.yml."""
-    return bool(os.environ.get(VARIABLE) and os.environ.get("DATABASE_URL"))
+    return bool(os.environ.get(COMPOSED) and os.environ.get("DATABASE_URL"))
 
 
 def find_server(cell: Cell) -> ComposedPostgres | None:

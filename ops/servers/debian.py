@@ -75,9 +75,9 @@ def find_missing_prometheus() -> dict[str, str]:
 
 
 def find_missing_restic() -> dict[str, str]:
-    """Return the packages for off-site backups that are not installed, each with advice."""
+    """Return the packages for backups that are not installed, each with advice."""
     return {
-        package: f"{program}, which off-site backups need, is not installed: sudo apt-get install {package}"
+        package: f"{program}, which backups need, is not installed: sudo apt-get install {package}"
         for package, program in ((RESTIC, "restic"), (SSH, "sftp"))
         if not shutil.which(program)
     }
@@ -118,12 +118,12 @@ def install_prometheus() -> None:
 
 
 def install_restic() -> None:
-    """Install what off-site backups need, unless it is there. Raises: OperatorError."""
+    """Install what backups need, unless it is there. Raises: OperatorError."""
     _install(find_missing_restic)
 
 
 def install_sshd() -> str:
-    """Install the SSH server that off-site backups are tested with; return it. Raises: OperatorError."""
+    """Install the SSH server that backups are tested with; return it. Raises: OperatorError."""
     program = Path(SERVERS, "sshd")
     advice = "sshd, which backups are tested with, is not installed: sudo apt-get install openssh-server"
     _install(lambda: {} if program.exists() else {"openssh-server": advice})

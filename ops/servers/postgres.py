@@ -68,7 +68,7 @@ class PostgresServer:
         self.data = self._home / "data"
         # Installing PostgreSQL adds the user postgres, who cannot read the data of a cell made before that.
         self._user = system_user.find_owner(self.data) or user
-        # For commands that run with another environment than the start did, as a nightly backup may.
+        # For commands that run with another environment than the start did, as a backup may.
         self._last_programs = cell.run / "postgresql-programs"
 
     @property

@@ -68,7 +68,7 @@ class RabbitNode:
     """The broker of one cell."""
 
     def __init__(self, cell: Cell, departments: tuple[str, ...], *, plugins: tuple[str, ...] = ()) -> None:
-        # For commands that run with another PATH than the start did, as a nightly backup may.
+        # For commands that run with another PATH than the start did, as a backup may.
         self._last_start = cell.run / "rabbitmq-programs.json"
         self._cell = cell
         self._departments = departments

@@ -16,11 +16,11 @@ from demo.http_client import Client
 from gateway import backup_records
 from gateway.media.storage import list_files_below
 from ops import settings
+from ops.backup import target
 from ops.cell import REPOSITORY, Cell
-from ops.offsite import target
 from ops.ports import LOOPBACK
 from ops.recovery import keys
-from ops.runtime import offsite_schedule
+from ops.runtime import backup_schedule
 from ops.runtime.processes import build_person_key_variables
 from ops.servers import debian
 from ops.waiting import wait_until
@@ -78,8 +78,8 @@ def stamps(folder: Path) -> dict[Path, int]:
 
 
 def wait_for_scheduled_backup(running: RunningCell) -> None:
-    record, now = offsite_schedule.get_record_file(running.cell), datetime.now(UTC)
-    record.write_text((now - offsite_schedule.EVERY).isoformat())
+    record, now = backup_schedule.get_record_file(running.cell), datetime.now(UTC)
+    record.write_text((now - backup_schedule.EVERY).isoformat())
     is_made = wait_until(lambda: (backup_records.read(record) or now) > now, seconds=300)
     assert is_made, (running.cell.logs / "offsite.log").read_text()
 

@@ -56,7 +56,8 @@ def save_snapshot(cell: Cell, path: Path) -> None:
         for service in DATABASES:
             options = ("--no-owner", "--no-privileges", f"--file={_get_dump_path(folder, service)}")
             _run_postgres_tool(cell, "pg_dump", service, *options)
-        archive.pack(cell.media, folder / _MEDIA)
+        with tarfile.open(folder / _MEDIA, "w", dereference=True) as tar:
+            tar.add(cell.media, "")
         keys.write(keys.collect_from_cell(cell), folder / _KEYS)
         vote_keys.update_copy(cell, folder / _KEYS, needed=())
         with psycopg.connect(registry) as connection:

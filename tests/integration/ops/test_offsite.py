@@ -10,22 +10,22 @@ from typing import Any
 
 import pytest
 from click.testing import CliRunner
+from ops.recovery.backup import Backup
 
 from gateway import backup_records
 from gateway.media.storage import list_files_below
 from ops import settings
+from ops.backup import target
+from ops.backup.check import check
+from ops.backup.restic import RESERVE, Repository
+from ops.backup.setup import set_up
+from ops.backup.target import Target
+from ops.backup.upload import back_up
 from ops.cell import DATABASES, Cell
 from ops.cli import main
 from ops.errors import OperatorError
-from ops.offsite import target
-from ops.offsite.check import check
-from ops.offsite.restic import RESERVE, Repository
-from ops.offsite.setup import set_up
-from ops.offsite.target import Target
-from ops.offsite.upload import back_up
 from ops.recovery import keys
-from ops.recovery.backup import Backup
-from ops.runtime import offsite_schedule, period_keys
+from ops.runtime import backup_schedule, period_keys
 from ops.servers import debian
 from ops.waiting import wait_until
 from tests.integration.ops.recovery.test_recovery import QUIET, databases_of, rows
@@ -124,17 +124,17 @@ def test_a_full_target_is_no_success_and_recovers(cell: Cell, tmp_path: Path) ->
         pruned.append("prune" in arguments)
         return call(self, *arguments, **options)
 
-    before = offsite_schedule.get_record_file(cell).read_text()
+    before = backup_schedule.get_record_file(cell).read_text()
     cell.secret("made since")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Repository, "_call", on_a_full_disk)
         with pytest.raises(OperatorError, match="seems to be full"):
             back_up(cell, QUIET)
     assert any(pruned)
-    assert offsite_schedule.get_record_file(cell).read_text() == before
+    assert backup_schedule.get_record_file(cell).read_text() == before
     assert "made since" in keys.read(tmp_path / "keys" / target.KEYS).secrets
     back_up(cell, QUIET)
-    assert offsite_schedule.get_record_file(cell).read_text() != before
+    assert backup_schedule.get_record_file(cell).read_text() != before
 
 
 def test_a_check_ignores_the_live_servers_and_finds_a_missing_photo(
@@ -157,7 +157,7 @@ def test_only_the_copy_that_took_over_writes(cell: Cell, tmp_path: Path) -> None
     with pytest.raises(OperatorError, match="has taken over"):
         back_up(cell, QUIET)
     run(cell, "stop")
-    assert not offsite_schedule.get_record_file(cell).exists()
+    assert not backup_schedule.get_record_file(cell).exists()
 
 
 def test_keys_are_not_written_to_an_empty_mount_point(cell: Cell, tmp_path: Path) -> None:

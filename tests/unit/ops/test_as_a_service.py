@@ -20,7 +20,7 @@ from ops.runtime import systemd
 from ops.runtime.display import Display
 
 
-@pytest.mark.parametrize("command", ["up", "down", "status", "doctor", "settings list", "offsite backup"])
+@pytest.mark.parametrize("command", ["up", "down", "status", "doctor", "settings list", "backup"])
 def test_another_user_is_refused_in_one_line_and_leaves_no_file(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, command: str
 ) -> None:
@@ -40,7 +40,7 @@ def test_root_may_still_look_at_the_cell_of_another_user_and_back_it_up(monkeypa
         return "sudo -u" in CliRunner().invoke(main, [*command.split(), "--cell", str(tmp_path)]).output
 
     assert not any(map(is_refused, ("status", f"backup {tmp_path}/out --keys {tmp_path}/keys")))
-    assert all(map(is_refused, ("up", "offsite backup")))
+    assert all(map(is_refused, ("up", "backup")))
 
 
 def test_printed_commands_follow_whoever_started_the_cell_last(

@@ -9,19 +9,19 @@ from click.testing import CliRunner
 
 from chassis.crypto.period_keys import PERIOD
 from chassis.local_time import SHANGHAI, to_local_day
+from ops.backup import places, target
+from ops.backup.restic import RESERVE, Repository, S3Access
+from ops.backup.setup import set_up
+from ops.backup.snapshots import Snapshot, find_snapshot, select_expired
+from ops.backup.target import Target
 from ops.cell import Cell
 from ops.cli import main
 from ops.commands import offsite
 from ops.errors import OperatorError
-from ops.offsite import places, target
-from ops.offsite.restic import RESERVE, Repository, S3Access
-from ops.offsite.setup import set_up
-from ops.offsite.snapshots import Snapshot, find_snapshot, select_expired
-from ops.offsite.target import Target
 from ops.recovery import keys
 from ops.runtime import period_keys
+from ops.runtime.backup_schedule import EVERY, get_target_file, is_older
 from ops.runtime.display import Display
-from ops.runtime.offsite_schedule import EVERY, get_target_file, is_older
 
 # A Tuesday.
 NOW = datetime(2027, 3, 9, 7, 0, 20, tzinfo=SHANGHAI)
@@ -152,6 +152,6 @@ def test_the_command_to_write_down_names_the_ssh_key(
 ) -> None:
     offsite._show_recovery_command(Target(keys="/keys", ssh_key=saved), given, Display())
     said = capsys.readouterr().out
-    assert f"offsite restore --keys /keys{option}\n" in said
+    assert f"restore --keys /keys{option}\n" in said
     assert "Write this down away from the machine" in said
     assert "抄下" in said

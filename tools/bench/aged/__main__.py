@@ -11,10 +11,10 @@ from typing import NamedTuple
 import click
 
 from chassis.local_time import to_local_day
+from ops.backup.setup import set_up
+from ops.backup.target import Target
+from ops.backup.upload import back_up
 from ops.cell import DATABASES, REPOSITORY, Cell
-from ops.offsite.setup import set_up
-from ops.offsite.target import Target
-from ops.offsite.upload import back_up
 from ops.runtime import first_cases
 from ops.runtime.display import Display
 from ops.runtime.startup import delete_data

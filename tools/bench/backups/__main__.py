@@ -15,11 +15,11 @@ from PIL import Image
 
 from demo.http_client import Client
 from gateway.media.storage import list_files_below
+from ops.backup.check import check
+from ops.backup.setup import set_up
+from ops.backup.target import Target
+from ops.backup.upload import back_up
 from ops.cell import REPOSITORY, Cell
-from ops.offsite.check import check
-from ops.offsite.setup import set_up
-from ops.offsite.target import Target
-from ops.offsite.upload import back_up
 from ops.ports import LOOPBACK
 from ops.runtime.department_settings import read_settings
 from ops.runtime.display import Display

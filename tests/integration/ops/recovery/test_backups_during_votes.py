@@ -18,12 +18,12 @@ from chassis.crypto.vote_keys import VoteKeys
 from chassis.data.engine import Database
 from contracts.governance.events import VoteVoided
 from gateway.media.storage import list_files_below
+from ops.backup import target, upload
+from ops.backup.setup import set_up
+from ops.backup.target import BALLOTS, VOTE_KEYS, Target
 from ops.cell import DATABASES, Cell
 from ops.cli import main
 from ops.errors import OperatorError
-from ops.offsite import target, upload
-from ops.offsite.setup import set_up
-from ops.offsite.target import BALLOTS, VOTE_KEYS, Target
 from ops.recovery import cluster
 from ops.runtime import period_keys
 from ops.servers import debian

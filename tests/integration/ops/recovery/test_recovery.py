@@ -14,6 +14,7 @@ import msgspec
 import psycopg
 import pytest
 from click.testing import CliRunner
+from ops.recovery.backup import Backup, verify
 
 from chassis.context import Context
 from contracts import envelope
@@ -21,12 +22,11 @@ from contracts.department import CellRestored
 from contracts.naming import DEPARTMENTS_EXCHANGE
 from contracts.streams import STREAMS, is_subscribed
 from ops.cell import DATABASES, SERVICES, Cell
-from ops.commands.recovery import restore
+from ops.commands.restore import restore
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram
 from ops.recovery import keys, manifest
-from ops.recovery.backup import Backup, verify
 from ops.recovery.manifest import Manifest
 from ops.recovery.restore import Restore, check_backup, resume_databases
 from ops.recovery.rollback import compute_last_skipped_number, compute_next_epoch

@@ -76,9 +76,9 @@ def test_neither_the_shell_nor_an_edited_file_gives_a_process_a_way_out(
     [
         "settings set QIAOTOU_ALERTS_TO=it@example.org",
         "department open",
-        "offsite setup {0}/repository --keys {0}/keys --take-over",
-        "offsite backup",
-        "offsite thin",
+        "backup setup {0}/repository --keys {0}/keys --take-over",
+        "backup",
+        "backup thin",
         "backup {0}/out --keys {0}/keys.json",
         "backup --into {0}/out --keys {0}/keys.json",
         "backup --keys {0}/keys.json",

@@ -3,7 +3,7 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import './setup.css'
 import { t } from './words'
 
-/** How to make the first backup, and whether there is one. */
+/** How to send backups to another machine, and whether one is there. */
 defineProps<{ summary: string }>()
 </script>
 

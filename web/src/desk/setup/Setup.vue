@@ -41,13 +41,17 @@ const isUnsaved = ref(false)
 watch(chosen, () => (isUnsaved.value = false))
 const refresh = () => Promise.all([setupQuery.refresh(), districtQuery.refresh()])
 
+const offsiteBackupAt = computed(() => {
+  const { problems, backed_up_at: at = null } = operationsQuery.data.value ?? {}
+  return problems?.some(({ alert }) => alert === 'NoOffsiteBackup') ? null : at
+})
 const setupState = computed(
   () =>
     setupQuery.data.value &&
     districtQuery.data.value && {
       setup: setupQuery.data.value,
       district: nameOf(districtQuery.data.value),
-      backedUpAt: operationsQuery.data.value?.backed_up_at ?? null,
+      backedUpAt: offsiteBackupAt.value,
     },
 )
 const progress = computed(() => (setupState.value ? checklistProgress(setupState.value) : []))

@@ -23,7 +23,7 @@ const zh = {
     outlines: '测绘部门给的边界文件，可以以后再导入',
     calendar: '核对上下班时间和节假日',
     messages: '没有短信合同也能开通',
-    backup: '在服务器上做第一次备份',
+    backup: '把备份存到别的机器上',
   },
   done: '已完成',
   toDo: '待办',
@@ -101,13 +101,13 @@ const zh = {
 
   backupHow:
     '在服务器上、程序所在的文件夹里运行下面的命令，系统不用停。把两个地址换成自己的：前一个存放备份，后一个存放密钥，都要在别的机器上。',
-  backupCommand: './qiaotou offsite setup sftp://backup@nas/qiaotou --keys sftp://keys@office/qiaotou-keys',
+  backupCommand: './qiaotou backup setup sftp://backup@nas/qiaotou --keys sftp://keys@office/qiaotou-keys',
   backupRules: [
     '备份和密钥文件要分开存放。没有密钥文件，备份无法恢复。',
     '此后每15分钟自动备份一次。备份失败，“运行”页一小时内会提醒。',
-    '正式使用前，先演练一次恢复：./qiaotou offsite check',
+    '正式使用前，先演练一次恢复：./qiaotou backup check',
   ],
-  noBackup: '还没有备份。命令运行完，这里几秒钟内就会显示。',
+  noBackup: '还没有存在别的机器上的备份。命令运行完，这里几秒钟内就会显示。',
 }
 
 const en: typeof zh = {
@@ -133,7 +133,7 @@ const en: typeof zh = {
     outlines: 'The survey bureau’s file; it can wait',
     calendar: 'Check working hours and holidays',
     messages: 'You can go live without an SMS contract',
-    backup: 'Make the first backup on the server',
+    backup: 'Send the backups to another machine',
   },
   done: 'Done',
   toDo: 'To do',
@@ -221,13 +221,13 @@ const en: typeof zh = {
 
   backupHow:
     'Run this on the server, in the program’s folder, while the system is running. Put in your own addresses, both on other machines: one for the backups, one for the keys.',
-  backupCommand: './qiaotou offsite setup sftp://backup@nas/qiaotou --keys sftp://keys@office/qiaotou-keys',
+  backupCommand: './qiaotou backup setup sftp://backup@nas/qiaotou --keys sftp://keys@office/qiaotou-keys',
   backupRules: [
     'Keep backups and the file of keys apart. Without the keys no backup can be restored.',
     'A backup then runs every 15 minutes. If that fails, the Operation page warns you within the hour.',
-    'Try a restore before residents come: ./qiaotou offsite check',
+    'Try a restore before residents come: ./qiaotou backup check',
   ],
-  noBackup: 'There is no backup yet. It shows here a few seconds after the command ends.',
+  noBackup: 'There is no backup on another machine yet. It shows here a few seconds after the command ends.',
 }
 
 /** The texts of the checklist with which a district goes live. */

@@ -9,13 +9,13 @@ from pathlib import Path
 
 import msgspec
 
-from ops.cell import MOVED_TO, Cell
+from ops.backup import places
+from ops.backup.restic import Repository, S3Access
+from ops.cell import BACKUP_KEYS, BACKUPS, MOVED_TO, Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
-from ops.offsite import places
-from ops.offsite.restic import Repository, S3Access
 from ops.recovery import archive
-from ops.runtime.offsite_schedule import get_target_file
+from ops.runtime.backup_schedule import get_target_file
 
 # The files in the key place.
 KEYS, VOTE_KEYS, PASSWORD, POINTER = "keys.json", "keys.json.votes", "restic-password", "repository.json"
@@ -112,26 +112,39 @@ class Connection:
     def _build_missing_error(self, name: str) -> OperatorError:
         return OperatorError(
             f"{self.key_place} has no readable {name}. Check that it is the place of the keys, and is "
-            "mounted. If its files are lost, repeat ./qiaotou offsite setup on the live cell."
+            "mounted. If its files are lost, repeat ./qiaotou backup setup on the live cell."
         )
 
 
 @contextmanager
 def connect(target: Target) -> Iterator[Connection]:
     """Yield a connection to a target. Raises: OperatorError."""
-    with tempfile.TemporaryDirectory(prefix="qiaotou-offsite-") as folder:
+    with tempfile.TemporaryDirectory(prefix="qiaotou-backup-") as folder:
         yield Connection(target, Path(folder))
 
 
 def load(cell: Cell) -> Target:
-    """Return a cell's target. Raises: OperatorError."""
+    """Return a cell's target: the one that was set up, or else the local one. Raises: OperatorError."""
     cell.refuse_if_trial("makes no backups")
     try:
         return msgspec.json.decode(get_target_file(cell).read_bytes(), type=Target)
-    except (FileNotFoundError, msgspec.MsgspecError) as error:
+    except FileNotFoundError:
+        return build_local(cell)
+    except msgspec.MsgspecError as error:
         raise OperatorError(
-            "This cell has no off-site backups. Begin with ./qiaotou offsite setup REPOSITORY --keys PLACE."
+            f"{get_target_file(cell)} is damaged. Repeat ./qiaotou backup setup with --take-over."
         ) from error
+
+
+def build_local(cell: Cell) -> Target:
+    """Return the target in the cell's own folder, which follows when the folder is moved or copied."""
+    return Target(keys=str(cell.folder / BACKUP_KEYS), repository=str(cell.folder / BACKUPS))
+
+
+def is_on_own_disk(cell: Cell, address: str) -> bool:
+    """Return whether a place would be lost with the cell's disk."""
+    place = places.parse(address)
+    return isinstance(place, places.Folder) and place.path.stat().st_dev == cell.folder.stat().st_dev
 
 
 def save(cell: Cell, target: Target) -> None:
@@ -151,11 +164,13 @@ def is_copy(cell: Cell, target: Target) -> bool:
 def load_as_writer(cell: Cell) -> Target:
     """Return the target of a cell that may write to it. Raises: OperatorError."""
     target = load(cell)
+    if target == build_local(cell):
+        return target
     if is_copy(cell, target):
         arguments = [target.repository, "--keys", target.keys, "--cell", str(cell.folder)]
         raise OperatorError(
             f"This cell is a copy of {target.folder}, and makes no backups. If it is the live one from now "
-            f"on, run: ./qiaotou offsite setup {shlex.join(arguments)} --take-over"
+            f"on, run: ./qiaotou backup setup {shlex.join(arguments)} --take-over"
         )
     if target.folder != str(cell.folder):
         save(cell, target)

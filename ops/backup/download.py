@@ -7,12 +7,12 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import NamedTuple
 
+from ops.backup import snapshots, target
+from ops.backup.snapshots import Snapshot
+from ops.backup.target import BALLOTS, KEYS, VOTE_KEYS, Connection
+from ops.backup.upload import READING
 from ops.cell import Cell
 from ops.errors import OperatorError
-from ops.offsite import snapshots, target
-from ops.offsite.snapshots import Snapshot
-from ops.offsite.target import BALLOTS, KEYS, VOTE_KEYS, Connection
-from ops.offsite.upload import READING
 from ops.runtime.display import Display
 
 # For the copy of the databases, and for a cell that runs on the same disk.
@@ -45,7 +45,7 @@ def download_backup(
             connection.fetch(work, KEYS, *(() if is_trial else (VOTE_KEYS, BALLOTS)))
             known = repository.list_snapshots()
         if not known:
-            raise OperatorError(f"{repository.place} has no backup yet. ./qiaotou offsite backup makes one.")
+            raise OperatorError(f"{repository.place} has no backup yet. ./qiaotou backup makes one.")
         snapshot = known[-1] if when is None else snapshots.find_snapshot(known, when, now=datetime.now(UTC))
         _check_room(scratch, repository.measure_bytes(snapshot))
         with display.stage(f"Fetching {snapshot}"):

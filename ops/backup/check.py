@@ -16,12 +16,13 @@ import psycopg
 
 from chassis.crypto.sealing import ColumnRef, UnsealableError, Vault
 from gateway.backup_records import CHECKED
+from ops.backup import target
+from ops.backup.download import Download, download_backup
+from ops.backup.snapshots import Snapshot
+from ops.backup.staging import find_server
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
-from ops.offsite import target
-from ops.offsite.download import Download, download_backup
-from ops.offsite.snapshots import Snapshot
 from ops.program import RunningProgram, get_base_environment
 from ops.recovery import keys, manifest, vote_keys
 from ops.recovery.restore import Restore, list_upload_files
@@ -34,7 +35,7 @@ from ops.servers.servers import Servers
 
 # A restore connects to no broker. Naming one that cannot exist keeps it from installing RabbitMQ.
 _NO_BROKER = "amqp://none:none@broker.invalid/"
-_AGAIN = "Run ./qiaotou offsite backup, and check again."
+_AGAIN = "Run ./qiaotou backup, and check again."
 
 
 class Checked(NamedTuple):
@@ -61,7 +62,9 @@ def check(cell: Cell, display: Display, *, scratch: Path) -> Checked:
                 display.stage("Restoring into a scratch cell"),
                 _open_scratch_cell(cell, scratch / f"scratch-{cell.digest}") as copy,
             ):
-                Restore(copy, Display(quiet=True), is_scratch=True).run(backup.folder, backup.keys_file)
+                Restore(copy, Display(quiet=True), is_scratch=True).run(
+                    backup.folder, backup.keys_file, live_media=cell.media
+                )
                 checked = _inspect(copy, cell, backup.snapshot)
     replace_private(cell.backup_record.with_name(CHECKED), datetime.now(UTC).isoformat())
     return checked
@@ -82,7 +85,7 @@ def _open_scratch_cell(live: Cell, folder: Path) -> Iterator[Cell]:
     own = dict(os.environ)
     bare = get_base_environment() | {
         "AMQP_URI": _NO_BROKER,
-        POSTGRESQL_VARIABLE: str(PostgresServer(live).tool("postgres").parent),
+        POSTGRESQL_VARIABLE: str(find_server(live).tool("postgres").parent),
     }
     os.environ.clear()
     os.environ.update(bare)

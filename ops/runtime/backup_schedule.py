@@ -1,4 +1,4 @@
-"""The process `offsite` of a cell, which runs `./qiaotou offsite backup` every 15 minutes."""
+"""The process `backup` of a cell, which runs `./qiaotou backup` every 15 minutes."""
 
 import os
 import signal
@@ -12,8 +12,10 @@ from pathlib import Path
 from gateway import backup_records
 from ops.cell import REPOSITORY, Cell
 from ops.program import CELL_VARIABLE, Program
+from ops.runtime.mode import PRODUCTION
+from ops.servers.servers import Servers
 
-NAME = "offsite"
+NAME = "backup"
 EVERY = timedelta(minutes=15)
 # Between the end of an attempt and the next, so that slow or failing backups leave the machine some rest.
 _REST_S = 240
@@ -23,13 +25,19 @@ _PAUSE_S = 5
 
 
 def get_target_file(cell: Cell) -> Path:
-    """Return the file that says where backups go; it exists once they are set up."""
+    """Return the file that says where backups go. Without it they stay in the cell's folder."""
     return cell.folder / "offsite.json"
 
 
-def get_record_file(cell: Cell) -> Path:
-    """Return the file with the time of the last off-site backup."""
-    return cell.backup_record.with_name(backup_records.OFFSITE)
+def is_wanted(cell: Cell) -> bool:
+    """Return whether the cell backs itself up. A demo does so only once it has been told where."""
+    is_district = cell.known_mode == PRODUCTION or get_target_file(cell).exists()
+    return is_district and not cell.is_trial and Servers(cell).postgres is not None
+
+
+def get_failure_file(cell: Cell) -> Path:
+    """Return the file that says why the latest backup has failed."""
+    return cell.backup_record.with_name("backup-failed")
 
 
 def is_older(path: Path, age: timedelta, *, now: datetime) -> bool:
@@ -39,10 +47,10 @@ def is_older(path: Path, age: timedelta, *, now: datetime) -> bool:
 
 
 def build_program(cell: Cell) -> Program:
-    """Return the off-site backup program. Every cell has it, but it starts only once backups are set up."""
+    """Return the program that makes backups. Every cell has it, but starts it only if it `is_wanted`."""
     return Program(
         name=NAME,
-        command=(sys.executable, "-W", "ignore", "-m", "ops.runtime.offsite_schedule"),
+        command=(sys.executable, "-W", "ignore", "-m", "ops.runtime.backup_schedule"),
         environment={CELL_VARIABLE: str(cell.folder), "PYTHONUNBUFFERED": "1"},
         directory=REPOSITORY,
     )
@@ -53,7 +61,7 @@ def run(cell: Cell) -> None:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with suppress(KeyboardInterrupt):
         while True:
-            if is_older(get_record_file(cell), EVERY, now=datetime.now(UTC)):
+            if is_older(cell.backup_record, EVERY, now=datetime.now(UTC)) or get_failure_file(cell).exists():
                 _back_up(cell)
                 time.sleep(_REST_S)
             time.sleep(_PAUSE_S)
@@ -64,8 +72,8 @@ def _back_up(cell: Cell) -> None:
     # A full disk must not end the schedule.
     with suppress(OSError):
         sys.stdout.write(f"{datetime.now(UTC):%Y-%m-%d %H:%M:%S} UTC\n")
-    command = [sys.executable, "-W", "ignore", "-m", "ops", NAME, "backup", "--cell", str(cell.folder)]
-    with subprocess.Popen(command) as backup, suppress(subprocess.TimeoutExpired):
+    command = [sys.executable, "-W", "ignore", "-m", "ops", "backup", "--cell", str(cell.folder)]
+    with subprocess.Popen(command, cwd=REPOSITORY) as backup, suppress(subprocess.TimeoutExpired):
         try:
             backup.wait(_MAX_RUN_S)
         finally:

@@ -75,8 +75,8 @@ def find_snapshot(snapshots: Sequence[Snapshot], when: str, *, now: datetime) ->
     if fitting := [each for each in of_day if each.time.astimezone(SHANGHAI).time() <= until]:
         return max(fitting)
     raise OperatorError(
-        f"There is no backup of {day}{clock and f' up to {clock}'}. ./qiaotou offsite list shows all.\n"
-        "  没有这个时间的备份。./qiaotou offsite list 会列出全部备份。"
+        f"There is no backup of {day}{clock and f' up to {clock}'}. ./qiaotou backup list shows all.\n"
+        "  没有这个时间的备份。./qiaotou backup list 会列出全部备份。"
     )
 
 

@@ -2,21 +2,19 @@
 
 import secrets
 from contextlib import suppress
-from datetime import UTC, datetime
 from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
 
+from ops.backup import places, target
+from ops.backup.places import Bucket, Folder, SftpFolder
+from ops.backup.restic import RESERVE, S3Access
+from ops.backup.target import KEYS, PASSWORD, POINTER, Connection, Pointer, Target
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
-from ops.offsite import places, target
-from ops.offsite.places import Bucket, Folder, SftpFolder
-from ops.offsite.restic import RESERVE, S3Access
-from ops.offsite.target import KEYS, PASSWORD, POINTER, Connection, Pointer, Target
 from ops.recovery import keys
-from ops.runtime import offsite_schedule
 
 _SAME_PLACE_ERROR = (
     "The keys must not be stored with the backups: together they reveal all personal data. Give --keys a "
@@ -35,9 +33,8 @@ def set_up(
     """
     before = Target(keys="", password=secrets.token_urlsafe(32), writer=secrets.token_hex(16))
     with suppress(OperatorError):
-        before = target.load(cell)
-        if target.is_copy(cell, before):
-            before = replace(before, writer=secrets.token_hex(16))
+        if (saved := target.load(cell)) != target.build_local(cell):
+            before = replace(saved, writer=secrets.token_hex(16)) if target.is_copy(cell, saved) else saved
     wanted = replace(
         wanted,
         keys=str(places.parse(wanted.keys)),
@@ -69,9 +66,6 @@ def set_up(
         for name in (KEYS, POINTER):
             connection.key_place.put(work / name)
         target.save(cell, replace(connection.target, known_hosts=connection.known_hosts.read_text()))
-        # The alert counts from now, also if no backup ever succeeds.
-        if not offsite_schedule.get_record_file(cell).exists():
-            replace_private(offsite_schedule.get_record_file(cell), datetime.now(UTC).isoformat())
     if take_over:
         target.retire_original(cell, before)
     return _list_warnings(cell, wanted, before)
@@ -117,7 +111,7 @@ def _check_owner(cell: Cell, connection: Connection, work: Path, *, take_over: b
     except OperatorError as error:
         raise OperatorError(
             f"{connection.key_place} holds keys that are not this cell's. Name another place, or bring their "
-            "cell back with ./qiaotou offsite restore."
+            "cell back with ./qiaotou restore."
         ) from error
     if take_over or not (work / POINTER).exists():
         return
@@ -130,16 +124,16 @@ def _check_owner(cell: Cell, connection: Connection, work: Path, *, take_over: b
 
 def _list_warnings(cell: Cell, now: Target, before: Target) -> list[str]:
     """Return warnings about places on the same disk or host, and about those that are no longer used."""
-    both = one, other = places.parse(now.repository), places.parse(now.keys)
+    one, other = places.parse(now.repository), places.parse(now.keys)
     found = [
         f"{each} is on the cell's own disk, and would be lost with it. Mount another machine's folder."
-        for each in both
-        if isinstance(each, Folder) and each.path.stat().st_dev == cell.folder.stat().st_dev
+        for each in (now.repository, now.keys)
+        if target.is_on_own_disk(cell, each)
     ]
     if isinstance(one, SftpFolder) and isinstance(other, SftpFolder) and one.host == other.host:
         found.append(f"Whoever controls {one.host} has both backups and keys. Two machines are safer.")
     found += [
-        f"{old} is no longer kept up to date. Delete it once ./qiaotou offsite check has passed."
+        f"{old} is no longer kept up to date. Delete it once ./qiaotou backup check has passed."
         for old, new in ((before.repository, now.repository), (before.keys, now.keys))
         if old not in ("", new)
     ]

@@ -10,8 +10,8 @@ from ops.program import get_base_environment
 from ops.servers.postgres import PostgresServer
 
 
-def copy(postgres: PostgresServer, folder: Path, *, plain: bool) -> None:
-    """Write the cluster into a folder, as tar files or as temporary `plain` ones. Raises: OperatorError."""
+def copy(postgres: PostgresServer, folder: Path) -> None:
+    """Write the cluster into a temporary folder. Raises: OperatorError."""
     params = {name: str(value) for name, value in conninfo_to_dict(postgres.url).items()}
     # Other users of the machine see the arguments of every process.
     password = params.pop("password", "")
@@ -24,7 +24,7 @@ def copy(postgres: PostgresServer, folder: Path, *, plain: bool) -> None:
             "--checkpoint=fast",
             "--no-password",
             "--manifest-checksums=SHA256",
-            "--no-sync" if plain else "--format=tar",
+            "--no-sync",
         ],
         capture_output=True,
         text=True,

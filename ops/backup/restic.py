@@ -12,15 +12,18 @@ from pathlib import Path
 
 import msgspec
 
+from ops.backup.places import Bucket, Place, SftpFolder
+from ops.backup.snapshots import Snapshot
 from ops.errors import OperatorError
-from ops.offsite.places import Bucket, Place, SftpFolder
-from ops.offsite.snapshots import Snapshot
 from ops.program import get_base_environment
 
 # Deleting backups needs room for a lock and a new index. This file holds that room.
 RESERVE, RESERVE_BYTES = "qiaotou-reserve", 64 * 2**20
 _TAG = "qiaotou"
 _INCOMPLETE = 3
+_SKIPPED = re.compile(r"^error:|, skipping$|cannot be accessed")
+# The cell erases media while they are backed up.
+_ERASED = re.compile(r"\bmedia/.*no such file")
 # SFTP has no code for a full disk, only one for any other failure.
 _FULL = re.compile(
     r"no space left|quota|SSH_FX_FAILURE|write .*: Failure|minimum free|storage.?full", re.IGNORECASE
@@ -79,7 +82,7 @@ class Repository:
         return sorted(msgspec.json.decode(listed, type=list[Snapshot]))
 
     def add(self, folder: Path, paths: Sequence[str], *, at: datetime) -> list[str]:
-        """Back up paths below a folder; return a message for each file that exists and cannot be read."""
+        """Back up paths below a folder; return a message for each that restic has skipped."""
         # Named, so that media are not read again after the cell or the machine was renamed.
         parent = [f"--parent={each.id}" for each in self.list_snapshots()[-1:]]
         self._run("unlock")
@@ -87,8 +90,10 @@ class Repository:
         done = self._call("backup", f"--tag={_TAG}", time, *parent, "--", *paths, cwd=folder)
         if done.returncode not in (0, _INCOMPLETE):
             raise self._build_error(done)
-        errors = (line for line in done.stderr.splitlines() if line.startswith("error:"))
-        return [line for line in errors if "no such file" not in line]
+        skipped = [line for line in done.stderr.splitlines() if _SKIPPED.search(line)]
+        if done.returncode == _INCOMPLETE and not skipped:
+            raise self._build_error(done)
+        return [line for line in skipped if not _ERASED.search(line)]
 
     def remove(self, snapshots: Sequence[Snapshot], *, is_full: bool = False) -> None:
         """Delete backups and all data that no other backup needs, so that erased photos do not remain."""

@@ -1,0 +1,1 @@
+"""Backups with restic, to the cell's own disk or to another machine."""

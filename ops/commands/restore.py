@@ -1,0 +1,319 @@
+"""`./qiaotou restore`."""
+
+import shlex
+import sys
+from pathlib import Path
+
+import click
+
+from chassis.local_time import SHANGHAI
+from ops import settings
+from ops.backup import local
+from ops.backup.download import download_backup
+from ops.backup.setup import set_up
+from ops.backup.target import KEYS, Connection
+from ops.cell import Cell, LostSecretsError
+from ops.cell_file import read_last_environment
+from ops.commands.backup_source import add_source_options, connect_to_source, scratch_option
+from ops.commands.common import (
+    cell_option,
+    confirm,
+    format_cell_option,
+    format_up_command,
+    interrupt_on_sigterm,
+    is_confirmed,
+)
+from ops.errors import OperatorError
+from ops.recovery import keys, media, nameless, trial, vote_keys
+from ops.recovery import restore as cell_restore
+from ops.recovery.manifest import Manifest
+from ops.recovery.rollback import RollbackResult
+from ops.runtime import period_keys
+from ops.runtime.backup_schedule import get_target_file
+from ops.runtime.display import Display
+from ops.runtime.hosts import check_all_stopped
+from ops.runtime.startup import delete_data, get_restore_marker, list_data_folders
+
+
+@click.command("restore")
+@cell_option
+@click.argument("out", type=click.Path(file_okay=False, path_type=Path), required=False)
+@add_source_options
+@click.option(
+    "--at", "when", help="2027-03-02, '2027-03-02 14:30', yesterday, tuesday or 上周二; else the latest."
+)
+@click.option(
+    "--live/--trial",
+    "is_live",
+    default=None,
+    help="The district's live cell, or a copy that sends nothing. Without an answer it is a copy, unless a "
+    "live cell replaces itself.",
+)
+@click.option("--replace", is_flag=True, help="Delete the current data of the cell.")
+@click.option("--yes", is_flag=True, help="Ask no questions.")
+@scratch_option
+@click.option(
+    "--after-database",
+    is_flag=True,
+    help="Complete a restore after DATABASE_URL was restored with other tools.",
+)
+def restore(
+    folder: Path,
+    out: Path | None,
+    *,
+    keys: str | None,
+    repository: str | None,
+    ssh_key: Path | None,
+    when: str | None,
+    scratch: Path | None,
+    is_live: bool | None,
+    replace: bool,
+    yes: bool,
+    after_database: bool,
+) -> None:
+    """Restore a backup; ./qiaotou up then starts the cell. A new machine needs --live and --keys.
+
+    If --keys names a file, only put back the lost secrets of a cell that has its data. With OUT, restore
+    the full copy that a release up to 0.5.0 wrote into that folder.
+    """
+    interrupt_on_sigterm(hangup=True)
+    cell, display = Cell(folder), Display()
+    if after_database or (out is None and keys and Path(keys).is_file()):
+        if is_live is False:
+            raise OperatorError(
+                "A copy needs a backup: ./qiaotou restore --trial --keys PLACE --cell FOLDER."
+            )
+        _complete(cell, display, Path(keys) if keys and not after_database else None, is_live=bool(is_live))
+        return
+    job = _Restoration(cell, display, replace=replace, yes=yes)
+    if out is not None:
+        if keys is None:
+            raise OperatorError("Name the keys of this backup: ./qiaotou restore OUT --keys FILE.")
+        job.choose_kind(Path(keys), is_live=is_live)
+        job.run(out, Path(keys), source=[str(out.resolve()), "--keys", str(Path(keys).resolve())])
+    else:
+        with connect_to_source(folder, keys=keys, repository=repository, ssh_key=ssh_key) as connection:
+            connection.fetch(connection.folder, KEYS)
+            job.choose_kind(connection.folder / KEYS, is_live=is_live, is_own=keys is None)
+            source = ["--keys", str(connection.key_place)]
+            source += ["--repository", repository] if repository else []
+            source += ["--ssh-key", str(ssh_key.resolve())] if ssh_key else []
+            job.run_from(connection, when=when, scratch=scratch or cell.folder, source=source)
+    job.show_next_steps()
+
+
+def _complete(cell: Cell, display: Display, keys_file: Path | None, *, is_live: bool) -> None:
+    """Put back the secrets in `keys_file`, or else finish the restore of the operator's own database."""
+    if keys_file is not None:
+        with cell.locked("cell"):
+            cell_restore.restore_secrets_only(cell, keys_file)
+        display.print(f"{cell.folder} has its secrets again. Start it with {format_up_command(cell.folder)}.")
+        return
+    if not (is_live or read_last_environment(cell.folder)):
+        raise OperatorError(
+            "No cell has run in this folder, and one on a PostgreSQL of your own cannot be a copy: it sends "
+            "real messages. If this is the district's live cell from now on, add --live."
+        )
+    check_all_stopped(cell, "A restore")
+    with cell.locked("cell"):
+        _show_rollback_result(cell_restore.finish_external_restore(cell, display), display)
+
+
+class _Restoration:
+    """One restore into a cell, with its questions and what it reports. Its methods raise OperatorError."""
+
+    def __init__(self, cell: Cell, display: Display, *, replace: bool, yes: bool) -> None:
+        self._cell = cell
+        self._display = display
+        self._replace = replace
+        self._yes = yes
+        self._is_trial = True
+
+    def choose_kind(self, keys_file: Path, *, is_live: bool | None, is_own: bool = False) -> None:
+        """Settle whether the result is the live cell or a copy, and check that the folder can take it."""
+        cell = self._cell
+        if is_live is None and not cell.is_trial:
+            is_in_use = cell.has_data() or cell.known_mode is not None
+            is_live = is_in_use and (
+                is_own or _read_seal(cell) == keys.read(keys_file).secrets.get(keys.SEAL)
+            )
+            if not is_live and not self._yes and sys.stdin.isatty():
+                is_live = is_confirmed(
+                    "Is this the district's live cell from now on? If not, it is a copy that sends nothing.",
+                    "今后以它为正式系统吗？输入“是”，它启动后会发出真实的消息；直接回车，恢复成不发消息的演练副本。",
+                )
+        self._is_trial = not is_live
+        if self._is_trial and settings.is_in_container():
+            raise OperatorError(
+                "If these containers are the district's live cell from now on, add --live. A copy in them "
+                "would send, because of their .env files: for a copy, run ./qiaotou restore outside them."
+            )
+        trial.check_folder(cell, is_trial=self._is_trial)
+        if not self._replace:
+            cell_restore.check_cell_is_empty(cell)
+
+    def run_from(self, connection: Connection, *, when: str | None, scratch: Path, source: list[str]) -> None:
+        """Restore a backup of a repository. A live cell then continues that repository's backups."""
+        cell, original = self._cell, local.find_cell(connection)
+        check_outside_data_folders(cell, scratch)
+        with download_backup(
+            cell, connection, self._display, when=when, scratch=scratch, is_trial=self._is_trial
+        ) as found:
+            self.run(found.folder, found.keys_file, source=source, original=original)
+        if not (self._is_trial or original or get_target_file(cell).exists()):
+            self._take_over(connection)
+
+    def run(self, out: Path, keys_file: Path, *, source: list[str], original: Path | None = None) -> None:
+        """Restore the backup in `out`. `original` is the cell on this machine that has its media."""
+        if self._is_trial:
+            # First, so that an interrupted restore leaves no cell that sends.
+            self._mark_as_trial(source, original)
+        with trial.hide_live_settings(is_trial=self._is_trial):
+            _restore(
+                self._cell,
+                out,
+                keys_file,
+                self._display,
+                replace=self._replace,
+                yes=self._yes,
+                live_media=original and Cell(original).media,
+            )
+        if self._is_trial:
+            # Only now is it known where the servers keep their data.
+            self._mark_as_trial(source, original)
+
+    def show_next_steps(self) -> None:
+        """Say how to start the cell and, last, whether it is a copy."""
+        folder, display = self._cell.folder, self._display
+        if not self._is_trial:
+            start = format_up_command(folder)
+            display.print(f"This is the live cell. Start it with {start}.", f"这是正式系统，请启动：{start}")
+            return
+        display.print(
+            "Start the copy. Running secret votes are void in it, and only in it:", "请这样启动副本："
+        )
+        display.command(f"./qiaotou up --detach{format_cell_option(folder)}")
+        display.print(
+            "It holds personal data that later erasures do not reach. When you have looked, delete it:",
+            "副本里有居民信息，看完请删除：",
+        )
+        display.command(self._format_deletion())
+        trial.show_notice(self._cell, display)
+
+    def _mark_as_trial(self, source: list[str], original: Path | None) -> None:
+        command = f"{self._format_deletion()} && ./qiaotou restore --live {shlex.join(source)}"
+        command = "./qiaotou restore --replace" if original else command
+        trial.mark(self._cell, live_command=command + format_cell_option(original or self._cell.folder))
+
+    def _take_over(self, connection: Connection) -> None:
+        try:
+            with self._display.stage("Taking over the backups"):
+                set_up(self._cell, connection.target, take_over=True)
+        except OperatorError as error:
+            places = shlex.join([connection.target.repository, "--keys", str(connection.key_place)])
+            command = f"./qiaotou backup setup {places} --take-over{format_cell_option(self._cell.folder)}"
+            self._display.warning(
+                f"{error}\nThis cell backs up only to its own disk until you have run: {command}",
+                f"没能接管原来的备份，目前只备份到本机硬盘。请排除上面的原因，启动后运行：{command}",
+            )
+
+    def _format_deletion(self) -> str:
+        folder = self._cell.folder
+        folders = [str(each.resolve()) for each in (folder / "elsewhere", folder) if each.exists()]
+        return f"./qiaotou down{format_cell_option(folder)} && rm -rf {shlex.join(folders)}"
+
+
+def _read_seal(cell: Cell) -> str:
+    try:
+        return cell.secrets().get(keys.SEAL, "")
+    except LostSecretsError:
+        return ""
+
+
+def _restore(
+    cell: Cell,
+    out: Path,
+    keys_file: Path,
+    display: Display,
+    *,
+    replace: bool,
+    yes: bool,
+    live_media: Path | None,
+) -> None:
+    if replace:
+        # Before anything is deleted.
+        check_outside_data_folders(cell, out, keys_file)
+        found, _ = cell_restore.check_backup(cell, out, keys_file)
+        nameless.warn(found, keys_file, display)
+        if not cell.is_trial:
+            _warn_of_void_votes(found, keys_file, display, cell)
+        if not yes:
+            began = f"{found.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
+            confirm(
+                f"All data in {cell.folder} will be deleted and replaced by the backup of "
+                f"{began} (Beijing time). Everything entered since then will be lost. Continue?",
+                f"{cell.folder} 里的全部数据将被删除，换成 {began}（北京时间）的备份，"
+                "此后录入的内容都会丢失。要继续，请输入“是”或 y；直接回车是取消。",
+            )
+    with cell.locked("cell"):
+        # Going back in time must not bring back a setting that was removed, such as one that deletes media.
+        own_settings = settings.load_saved(cell) if replace and _is_own_backup(cell, found) else None
+        latest_secrets = None if own_settings is None else cell.secrets()
+        if replace:
+            # Who was deleted must not come back with the backup.
+            left = period_keys.read_if_exists(cell)
+            kept = {"prometheus": own_settings is not None, "media": not media.is_in(out)}
+            delete_data(cell, keep=[name for name, is_kept in kept.items() if is_kept])
+            cell.reset_identity()
+            period_keys.restore_from(cell, left)
+        restored = cell_restore.Restore(Cell(cell.folder), display).run(out, keys_file, live_media=live_media)
+        if own_settings is not None:
+            settings.keep_only(cell, own_settings)
+    began = f"{restored.manifest.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
+    display.print(f"Restored the backup of {began} (Beijing time).", f"已恢复到 {began}（北京时间）。")
+    _show_rollback_result(restored.rolled_back, display)
+    if restored.without_file:
+        display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
+    if not cell.is_trial:
+        _warn_of_changed_access(cell, latest_secrets or keys.read(keys_file).secrets, display)
+
+
+def _warn_of_changed_access(cell: Cell, latest_secrets: dict[str, str], display: Display) -> None:
+    latest, restored = map(keys.select_department_passwords, (latest_secrets, cell.secrets()))
+    if codes := sorted({code for code, _ in latest.items() ^ restored.items()}):
+        display.warning(
+            f"The access of {', '.join(codes)} was changed after this backup, and is now as it was then. "
+            "Repeat ./qiaotou department rotate, add or remove, and hand out the new settings files.",
+            f"{'、'.join(codes)} 的接入在这次备份之后改过，现已回到当时的样子。"
+            "请重做 ./qiaotou department rotate、add 或 remove，再把新的设置文件交给对方。",
+        )
+
+
+def _is_own_backup(cell: Cell, backup: Manifest) -> bool:
+    """Return whether this cell made the backup, and is still intact."""
+    return backup.is_sealed_by(_read_seal(cell)) and not get_restore_marker(cell).exists()
+
+
+def check_outside_data_folders(cell: Cell, *paths: Path) -> None:
+    """Check that `--replace` would not delete any of these paths. Raises: OperatorError."""
+    for path in paths:
+        if any(path.resolve().is_relative_to(each.resolve()) for each in list_data_folders(cell)):
+            raise OperatorError(f"{path} would be deleted by --replace. Copy it to another place first.")
+
+
+def _warn_of_void_votes(found: Manifest, keys_file: Path, display: Display, cell: Cell | None = None) -> None:
+    if vote_keys.lacks_ballots(found, keys_file, cell):
+        display.warning(
+            f"What opens this backup's secret ballots is not beside {keys_file}. A restore without it makes "
+            "the secret votes void that were running.",
+            "密钥文件旁没有这次备份里无记名选票的密钥。缺了它，恢复后当时正在进行的无记名投票会作废。",
+        )
+
+
+def _show_rollback_result(done: RollbackResult, display: Display) -> None:
+    sent = ", ".join(f"{number} of {service}" for service, number in done.sent_again.items() if number)
+    display.print(f"The cell has started epoch {done.epoch}, by which its clients notice the restore.")
+    display.print(
+        f"Events that are sent again: {sent or 'none'}. Sessions that were ended: {done.sessions}.",
+        "数据已恢复，所有人都要重新登录。",
+    )

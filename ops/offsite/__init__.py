@@ -1,1 +1,0 @@
-"""Incremental, encrypted backups to another machine, with restic. See ADR 0066."""
