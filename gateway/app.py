@@ -199,7 +199,7 @@ def install_services(
             public_answers=CrowdCache(),
             filters=filters or SqlFilters(database),
             holds=holds or SqlHolds(database),
-            pending_commands=pending_commands or SqlPendingCommands(database),
+            pending_commands=pending_commands or SqlPendingCommands(database, settings.pending_keys),
             erasure_signal=erasure_signal or SqlErasureSignal(database),
             restores=restores or SqlRestores(database),
             allowances=Allowances(database, key, at_once=max(1, settings.threads // 4)),

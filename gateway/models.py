@@ -105,7 +105,7 @@ pending_commands = sa.Table(
     "pending_commands",
     metadata,
     sa.Column("id", UUID, primary_key=True),
-    # A `PendingCommand` as JSON.
+    # A `PendingCommand` as encrypted JSON.
     sa.Column("body", BYTEA, nullable=False),
     sa.Column("created_at", _TIME, nullable=False, server_default=sa.func.now()),
     sa.Column("tried_at", _TIME, nullable=False, server_default=sa.func.now()),

@@ -37,6 +37,8 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     hosts_file: str = ""
     media_days: int = 0
     file_key: str = ""
+    # They encrypt pending commands: `1:<64 hex>,2:<64 hex>`, the same for every gateway of a cell.
+    pending_keys: str = ""
     session_hours: int = 12
     desk_idle_minutes: int = 30
     desk_networks: str = ""

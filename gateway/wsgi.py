@@ -16,6 +16,8 @@ def serve() -> Flask:
     settings = GatewaySettings.from_env()
     if settings.mode == "production" and not settings.file_key:
         raise ValueError("QIAOTOU_FILE_KEY is not set: it signs the links to files")
+    if settings.mode == "production" and not settings.pending_keys:
+        raise ValueError("QIAOTOU_PENDING_KEYS is not set: it encrypts the commands that wait for a service")
     logs.configure(settings.log_level, service="gateway")
     return create_app(settings, RpcClient(settings.amqp_uri))
 

@@ -39,7 +39,8 @@ class GatewayChild(Worker):
 
     def _work_in_background(self, services: AppServices) -> None:
         database, rpc = services.database, services.rpc
-        pending, signal = SqlPendingCommands(database), SqlErasureSignal(database)
+        pending = SqlPendingCommands(database, services.settings.pending_keys)
+        signal = SqlErasureSignal(database)
         expiry = MediaExpiry(database, services.storage, rpc, days=services.settings.media_days)
         stores = (
             services.transfers,

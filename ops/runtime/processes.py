@@ -145,6 +145,15 @@ def format_sealing_keys(cell: Cell) -> str:
     return ",".join(f"{version}:{_derive_key(cell, f'sealing key {version}')}" for version in versions)
 
 
+def _derive_pending_keys(cell: Cell) -> str:
+    """Derive them one way from the keys for personal data, so that they are rotated and kept with those."""
+    secrets = {each: cell.secret(f"sealing key {each}") for each in range(1, cell.sealing_version + 1)}
+    return ",".join(
+        f"{version}:{hashlib.sha256(f'pending key {secret}'.encode()).hexdigest()}"
+        for version, secret in secrets.items()
+    )
+
+
 def _derive_staff_key(cell: Cell) -> str:
     """Derive it one way from an existing secret, so that every copy of a cell's keys stays complete."""
     return hashlib.sha256(f"staff key {cell.secret('index key')}".encode()).hexdigest()
@@ -193,6 +202,7 @@ def _build_gateway_program(cell: Cell, servers: Servers, name: str, mode: str, w
             "QIAOTOU_HTTP_BIND": f"{cell.host_address or wiring.host}:{cell.ports['gateway']}",
             "QIAOTOU_METRICS_DIR": str(cell.run),
             "QIAOTOU_FILE_KEY": cell.secret("file links"),
+            "QIAOTOU_PENDING_KEYS": _derive_pending_keys(cell),
             "QIAOTOU_LIVE_SOCKET": str(cell.live_socket),
             "QIAOTOU_OWN_PROMETHEUS": prometheus.get_url(cell),
             "QIAOTOU_SAMPLES_JOURNAL": str(cell.samples_journal),

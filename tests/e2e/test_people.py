@@ -1,6 +1,5 @@
 """People in a running cell: on record, behind masks, revealed, signed in, counted; readable nowhere else."""
 
-import json
 import os
 from contextlib import suppress
 from datetime import date
@@ -11,7 +10,6 @@ from uuid import uuid4
 import psycopg
 import pytest
 from click.testing import CliRunner
-from psycopg import sql
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -23,6 +21,7 @@ from tests.e2e import http_client
 from tests.e2e.conftest import District
 from tests.e2e.district import Person, eventually
 from tests.e2e.neighbours import code_of, seeded
+from tests.support.dumps import dump_tables, has_text
 from tests.unit.registry.neighbours import an_id_number
 
 HOME, NEXT_DOOR = "c02-g03-s21-d5-h502", "c02-g03-s21-d5-h501"
@@ -67,24 +66,12 @@ def ask_for_a_roll(district: District) -> str:
 
 
 def dumped(url: str) -> bytes:
-    """Every table of a database as text; what is binary stands there in hex."""
-    with psycopg.connect(url) as connection:
-        tables = connection.execute("SELECT tablename FROM pg_tables WHERE schemaname = 'public'").fetchall()
-        said = bytearray()
-        for (table,) in tables:
-            with connection.cursor().copy(sql.SQL("COPY {} TO STDOUT").format(sql.Identifier(table))) as copy:
-                for row in copy:
-                    said += row
-    return bytes(said)
+    return b"".join(dump_tables(url).values())
 
 
 def find(said: bytes) -> list[str]:
-    """Which of what was planted stands in there, as it is, in hex or escaped as JSON may be."""
-
-    def forms(text: str) -> list[bytes]:
-        return [text.encode(), text.encode().hex().encode(), json.dumps(text)[1:-1].encode()]
-
-    return [text for text in PLANTED if any(form in said for form in forms(text))]
+    """Which of what was planted stands in there."""
+    return [text for text in PLANTED if has_text(said, text)]
 
 
 def be_looked_after(clerk, person_id):

@@ -101,6 +101,9 @@ def test_a_production_gateway_does_not_start_without_its_key(monkeypatch: pytest
     monkeypatch.delenv("QIAOTOU_FILE_KEY", raising=False)
     with pytest.raises(ValueError, match="QIAOTOU_FILE_KEY"):
         wsgi.serve()
+    monkeypatch.setenv("QIAOTOU_FILE_KEY", "k" * 32)
+    with pytest.raises(ValueError, match="QIAOTOU_PENDING_KEYS"):
+        wsgi.serve()
 
 
 def test_every_gateway_of_a_cell_reads_the_others_links(tmp_path: Path) -> None:

@@ -7,7 +7,9 @@ from itertools import count
 from typing import NamedTuple
 from uuid import uuid4
 
+import msgspec
 import pytest
+import sqlalchemy as sa
 
 from chassis.rpc_client import ServiceUnavailable
 from demo.http_client import RefusedError
@@ -20,11 +22,13 @@ from gateway.settings import GatewaySettings
 from services.intake.recurring.grouping_program import group_all
 from services.registry.demo import CLERK, COMMITTEE, HOME_GRID, PASSWORD, SETTLED, WORKER
 from tests.integration.loop.inline_cell import InlineClient
+from tests.support.dumps import find_tables
 from tests.support.messages import rows
 
 API, OFFICER, DISPATCHER = "/api/v1", "officer-mzj", "dispatcher"
 NOW = datetime.now(UTC)
 NEXT_WEEK = (NOW + timedelta(days=7)).date().isoformat()
+KEYS = f"1:{'c' * 64}"
 APPROVAL = {"finding": "approved", "text": "经审核符合条件。"}
 
 
@@ -37,7 +41,7 @@ class Desk:
 
     def __init__(self, app, cell):
         self.cell, self._client, self._tokens = cell, InlineClient(app, cell), {}
-        self._database = app_services_of(app).database
+        self._database, self._keys = app_services_of(app).database, app_services_of(app).settings.pending_keys
 
     def post(self, login, path, body, key=""):
         return self._client.post(f"{API}{path}", body, token=self._token(login), key=key)
@@ -50,7 +54,7 @@ class Desk:
         return rows(database, f"SELECT count(*) FROM {table}")[0][0]  # noqa: S608
 
     def work_in_background(self):
-        finish_pairs(SqlPendingCommands(self._database, due_after=timedelta(0)), self.cell)
+        finish_pairs(SqlPendingCommands(self._database, self._keys, due_after=timedelta(0)), self.cell)
         self.cell.deliver()
 
     def _token(self, login):
@@ -71,7 +75,8 @@ class Write(NamedTuple):
 
 @pytest.fixture(scope="module")
 def desk(urls, cell, tmp_path_factory):
-    settings = GatewaySettings(database_url=urls["gateway"], media_dir=str(tmp_path_factory.mktemp("media")))
+    media = str(tmp_path_factory.mktemp("media"))
+    settings = GatewaySettings(database_url=urls["gateway"], media_dir=media, pending_keys=KEYS)
     app = create_app(settings, cell)
     yield Desk(app, cell)
     close(app)
@@ -276,7 +281,7 @@ def test_a_conclusion_is_finished_when_dispatch_is_back(desk):
 
 
 def test_a_command_that_nobody_answers_for_a_week_is_deleted(desk, monkeypatch):
-    write, repository = conclude(desk), SqlPendingCommands(desk._database)
+    write, repository = conclude(desk), SqlPendingCommands(desk._database, KEYS)
     with before_and_after_requests(desk.cell, kill_at(0)), suppress(Killed):
         desk.post(write.login, write.path, write.body)
     assert (repository.claim_due(), repository.delete_expired()) == ([], 0)
@@ -284,6 +289,50 @@ def test_a_command_that_nobody_answers_for_a_week_is_deleted(desk, monkeypatch):
     monkeypatch.setattr("gateway.pending_commands.MAX_AGE", timedelta(0))
 
     assert repository.delete_expired() == 1
+
+
+def stop_after_the_first_command(desk, write):
+    with before_and_after_requests(desk.cell, kill_at(1)), pytest.raises(Killed):
+        desk.post(write.login, write.path, write.body)
+
+
+@pytest.mark.parametrize(("prepare", "field"), [(conclude, "text"), (fail_canvass, "note")])
+def test_the_words_of_a_pending_command_are_not_in_the_gateways_database(desk, urls, prepare, field):
+    write, words = prepare(desk), "欧阳植入 12087654321 植入街77号院"
+    stop_after_the_first_command(desk, write._replace(body=write.body | {field: words}))
+
+    assert desk.count("gateway", "pending_commands") == 1
+    assert find_tables({"gateway": urls["gateway"]}, *words.split()) == set()
+    desk.work_in_background()
+
+
+def test_a_pending_command_from_before_the_upgrade_is_encrypted_at_once_and_then_finished(desk, urls):
+    write, gateway = conclude(desk), {"gateway": urls["gateway"]}
+    with expect_effects(write, times=1):
+        stop_after_the_first_command(desk, write)
+        (pending,) = SqlPendingCommands(desk._database, KEYS, due_after=timedelta(0)).claim_due()
+        with desk._database.autocommitting() as connection:
+            in_clear = {"body": msgspec.json.encode(pending)}
+            connection.execute(sa.text("UPDATE pending_commands SET body = :body"), in_clear)
+        assert find_tables(gateway, APPROVAL["text"]) == {"gateway.pending_commands"}
+
+        assert SqlPendingCommands(desk._database, KEYS).claim_due() == []
+
+        assert find_tables(gateway, APPROVAL["text"]) == set()
+        desk.work_in_background()
+
+
+def test_a_pending_command_waits_for_its_key_and_is_finished_after_a_rotation(desk):
+    def finish(keys):
+        finish_pairs(SqlPendingCommands(desk._database, keys, due_after=timedelta(0)), desk.cell)
+        desk.cell.deliver()
+
+    write, second = conclude(desk), f"2:{'d' * 64}"
+    with expect_effects(write, times=1):
+        stop_after_the_first_command(desk, write)
+        finish(second)
+        assert desk.count("gateway", "pending_commands") == 1
+        finish(f"{KEYS},{second}")
 
 
 def conclude_with_an_open_part(desk):

@@ -95,6 +95,19 @@ def test_registry_alone_is_told_the_keys_of_persons_and_an_older_key_stays(cell:
     assert len(Vault.parse(keys()["registry"], "a" * 64).seal("x", ColumnRef("t", UUID(int=1), "c"))) > 0
 
 
+def test_the_gateway_has_keys_of_its_own_which_are_rotated_with_those_of_persons(cell: Cell) -> None:
+    def told() -> dict[str, dict[str, str]]:
+        return {
+            each.name: dict(each.environment) for each in build_applications(cell, Servers(cell), mode="test")
+        }
+
+    first = told()["gateway"]["QIAOTOU_PENDING_KEYS"]
+    CliRunner().invoke(people, ["--cell", str(cell.folder), "rotate-key"])
+    keys = told()["gateway"]["QIAOTOU_PENDING_KEYS"]
+    assert keys.startswith(f"{first},2:")
+    assert not {*keys.split(",")} & {*told()["registry"]["QIAOTOU_SEALING_KEYS"].split(",")}
+
+
 def test_only_registry_and_intake_share_the_key_for_the_names_of_staff(cell: Cell) -> None:
     told = {each.name: each.environment for each in build_applications(cell, Servers(cell), mode="test")}
     key = told["registry"]["QIAOTOU_STAFF_KEY"]

@@ -76,7 +76,7 @@ def _list_gateway_jobs() -> Jobs:
 
     services = app_services_of(serve())
     database, rpc = services.database, services.rpc
-    pending = SqlPendingCommands(database)
+    pending = SqlPendingCommands(database, services.settings.pending_keys)
     stores = (services.transfers, services.uploads, services.sessions, services.sign_ins, services.allowances)
     expiry = MediaExpiry(database, services.storage, rpc, days=MIN_MEDIA_DAYS)
     return {
