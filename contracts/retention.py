@@ -67,7 +67,7 @@ RETENTION = (
     Kept(
         database="registry",
         table="service_approval",
-        holds="that a resident is approved for a service of the catalogue, and by which department",
+        holds="that a resident is approved for a service, and by which department, encrypted",
         why="bureaus ask for such lists; deleted with the person, or when the decision is corrected",
     ),
     Kept(
@@ -493,7 +493,7 @@ RETENTION = (
     Kept(
         database="gateway",
         table="pending_commands",
-        holds="the words of a conclusion, a canvass's answer or a release, until its service has them",
+        holds="a conclusion, a canvass's answer or a release, encrypted, until its service has them",
         why="a step that needs two services is finished after an outage",
         period=7 * _DAY,
     ),

@@ -25,20 +25,21 @@ class SealedStaff(msgspec.Struct, frozen=True, kw_only=True):
 
 def seal_names(code: str, names: tuple[str, ...]) -> str:
     """Encrypt the names of a place's staff. Raises: ValueError if `QIAOTOU_STAFF_KEY` is not set."""
-    return b64encode(_load_vault().seal("\n".join(names), _locate(code))).decode()
+    return b64encode(load_shared_vault().seal("\n".join(names), _locate(code))).decode()
 
 
 @lru_cache(maxsize=MAX_CACHED_PLACES)
 def open_names(code: str, sealed: str) -> tuple[str, ...]:
     """Decrypt the names of a place's staff. With the wrong key there are none, so that no report fails."""
     try:
-        return tuple(_load_vault().open(b64decode(sealed), _locate(code)).splitlines())
+        return tuple(load_shared_vault().open(b64decode(sealed), _locate(code)).splitlines())
     except UnsealableError:
         log.warning("staff_names_unreadable", place=code)
         return ()
 
 
-def _load_vault() -> Vault:
+def load_shared_vault() -> Vault:
+    """Return the vault with the key that registry and intake share."""
     return Vault({1: bytes.fromhex(Settings.from_env().staff_key)}, index_key=b"")
 
 

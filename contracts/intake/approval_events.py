@@ -1,4 +1,4 @@
-"""The event by which registry learns who is approved for a service. It contains no free text."""
+"""The event by which registry learns who is approved for a service."""
 
 from typing import ClassVar
 from uuid import UUID
@@ -6,17 +6,9 @@ from uuid import UUID
 import msgspec
 
 
-class Approval(msgspec.Struct, frozen=True, kw_only=True):
-    """A `department` has approved a person for the service of the catalogue with this `code`."""
-
-    person_id: UUID
-    code: str
-    department: str
-
-
 class ApprovalChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """The approval that an application now stands for; None if it was corrected, voided or reopened."""
+    """The approval that an application now stands for, or that it has none, encrypted for registry."""
 
     type: ClassVar[str] = "intake.approval.changed.v1"
     case_id: UUID
-    approval: Approval | None
+    sealed_approval: str = ""

@@ -77,7 +77,7 @@ PUBLIC_NAMES = {
     ("notify.notices.due.v1", "text_zh"),
     ("notify.notices.due.v1", "text_en"),
 }
-ENCRYPTED = {"sealed_names"}
+ENCRYPTED = {"sealed_approval", "sealed_names"}
 CROSSING = (*ALL, *department.TO_DEPARTMENT, *department.FROM_DEPARTMENT)
 
 

@@ -1,7 +1,7 @@
 """Lists of residents, and their release to departments."""
 
 from chassis.features import Feature, NoOpenMatters, erased, kept
-from services.registry.hooks import DELETE_ROWS
+from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, EncryptedTable
 from services.registry.lists import approvals, queries, releases
 
 _REMOVE_FROM_RELEASES = """
@@ -21,5 +21,7 @@ LISTS = Feature(
     hooks=(
         DELETE_ROWS.attach(_REMOVE_FROM_RELEASES),
         DELETE_ROWS.attach("DELETE FROM service_approval WHERE person_id = ANY(:ids)"),
+        ENCRYPTED_TABLES.attach(EncryptedTable("service_approval", "case_id", ("approval",))),
+        DELETE_UNREADABLE.attach("DELETE FROM service_approval WHERE approval < :oldest"),
     ),
 )

@@ -9,7 +9,7 @@ from contracts.governance import events as governance
 from contracts.governance.views.votes import About
 from contracts.intake import events as figures
 from contracts.intake import events as intake
-from contracts.intake.approval_events import Approval, ApprovalChanged
+from contracts.intake.approval_events import ApprovalChanged
 from contracts.notify import events as notify
 from contracts.procedures import UNRESTRICTED
 from contracts.registry import events as registry
@@ -155,7 +155,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseProceeded(**_CASE, news="conclusion_corrected"),
     intake.CaseDepartmentAsked(**_CASE, relayed=True),
     intake.CasePartiesInformed(**_CASE, parties=(RESIDENT,), news=intake.PartyNews.MEETING),
-    ApprovalChanged(case_id=CASE, approval=Approval(person_id=RESIDENT, code="old-age", department="MZJ")),
+    ApprovalChanged(case_id=CASE, sealed_approval="AAFzZWFsZWQ="),
     intake.CaseOutcomeAsked(**_CASE),
     intake.CaseReporterAnswered(**_CASE, evidence=EVIDENCE),
     intake.CaseCancelled(**_CASE, cause=intake.CancelCause.WITHDRAWN),

@@ -1,5 +1,6 @@
 """A resident applies from her phone, through the gateway and all services."""
 
+import json
 from pathlib import Path
 from runpy import run_path
 from uuid import UUID, uuid4
@@ -30,8 +31,11 @@ from services.intake.erasure.persons import erase_person
 from services.intake.proceedings.application.approvals import publish_approvals
 from services.registry.demo import CLERK, COMMITTEE, RESIDENT, WORKER, derive_account_id
 from services.registry.lists.releases import release_list
+from services.registry.residents.people.repository import PersonStore
 from tests.integration.loop.test_stopped_writes import API, DISPATCHER, OFFICER, Desk
+from tests.support.dumps import find_tables
 from tests.support.messages import rows
+from tests.support.migrations import run_again
 from tools.bench.participants import make_photo
 
 PAPERS = ["身份证", "户口簿", "本人银行卡或社保卡"]
@@ -270,6 +274,50 @@ def test_approvals_from_before_the_upgrade_reach_the_lists(home):
     ):
         run_path(str(path))["upgrade"]()
     assert list(list_approved(home, approved=True)) == [home.members()[1]]
+    overturn(home, case_id)
+
+
+def test_an_approval_leaves_no_data_of_the_register_in_clear_and_its_code_only_in_the_case(home, urls):
+    applicant = UUID(home.members()[1])
+    planted = {"name": "欧阳植入", "phone": "12087654321", "address": "植入街77号院3排"}
+    with home.cell.databases["registry"].writing(Context.for_system()) as uow:
+        person = replace(uow.store(PersonStore).get(applicant), **planted)
+        uow.store(PersonStore).put(applicant, person)
+
+    case_id = approve(home)
+
+    assert len(list_approved(home, approved=True)) == 1
+    code = ('"old-age"', "\told-age\t")  # In JSON, or as a column.
+    holders = find_tables(urls, *planted.values(), person.id_number), find_tables(urls, *code)
+    overturn(home, case_id)
+    assert holders == (set(), {"intake.cases"})
+
+
+def test_approvals_that_were_stored_in_clear_are_encrypted_by_the_upgrade(home, urls):
+    case_id, applicant = approve(home), home.members()[1]
+    list_approved(home)
+    intake, registry = home.cell.databases["intake"], home.cell.databases["registry"]
+    approval = {"person_id": applicant, "code": "planted-service", "department": "MZJ"}
+    body = json.dumps({"data": {"case_id": case_id, "approval": approval}}).encode()
+    old = {"case_id": case_id, "subject": f"approval:{case_id}", "body": body, **approval}
+    with intake.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE outbox SET body = :body WHERE ordering_key = :subject"), old)
+    with registry.engine.begin() as connection:
+        connection.execute(sa.text("DROP TABLE service_approval"))
+    run_again(registry, "services.registry.migrations.versions.0086_service_approvals")
+    with registry.engine.begin() as connection:
+        for statement in (
+            "INSERT INTO service_approval VALUES (:case_id, :person_id, :code, :department)",
+            "INSERT INTO inbox_waiting VALUES ('intake', :subject, 99, :case_id, :body)",
+        ):
+            connection.execute(sa.text(statement), old)
+    assert len(find_tables(urls, "planted-service")) == 3
+
+    run_again(registry, "services.registry.migrations.versions.0106_encrypted_approvals")
+    run_again(intake, "services.intake.migrations.versions.0089_encrypted_approvals")
+
+    assert find_tables(urls, "planted-service") == set()
+    assert list(list_approved(home, approved=True)) == [applicant]
     overturn(home, case_id)
 
 

@@ -5,12 +5,12 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
-from contracts.intake.approval_events import Approval, ApprovalChanged
 from contracts.procedures import Finding
 from services.intake.case.model.absence import is_secret
 from services.intake.case.model.case import Case
 from services.intake.case.model.proceeding import get_application, get_decision
 from services.intake.case.store.repository import CaseStore
+from services.sealed_approvals import Approval, seal_event
 
 _BATCH_SIZE = 200
 _NOTE = sa.text("""
@@ -52,9 +52,6 @@ def _publish_batch(database: Database) -> int:
         taken = uow.connection.execute(_TAKE, {"limit": _BATCH_SIZE}).all()
         cases = CaseStore.find(uow.connection, [case_id for case_id, _ in taken]) if taken else {}
         for case_id, sent in taken:
-            event, subject = (
-                ApprovalChanged(case_id=case_id, approval=get_approval(cases[case_id])),
-                f"approval:{case_id}",
-            )
+            event, subject = seal_event(case_id, get_approval(cases[case_id])), f"approval:{case_id}"
             uow.outbox.event(event, subject=subject, sequence=sent, ordering_key=subject)
         return len(taken)
