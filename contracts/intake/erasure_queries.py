@@ -65,6 +65,16 @@ class FinishErasure(IntakeQuery[None], WritingQuery[None]):
     others: tuple[ErasureRecord, ...] | UnsetType = UNSET
 
 
+class ClaimFilesToStrip(IntakeQuery[tuple[UUID, ...]], WritingQuery[tuple[UUID, ...]]):
+    """Some files of confidential or anonymous reports whose originals must lose their position and device.
+
+    A file is handed out again later, until it is named as `stripped`.
+    """
+
+    method: ClassVar[str] = "claim_files_to_strip"
+    stripped: tuple[UUID, ...] = ()
+
+
 class FindExpiredFiles(IntakeQuery[tuple[UUID, ...]], WritingQuery[tuple[UUID, ...]]):
     """The files among `media_ids` that are no longer needed.
 

@@ -10,6 +10,7 @@ from gateway.background.duty_phones import copy_duty_phones
 from gateway.background.eraser import Eraser
 from gateway.background.expiry import MediaExpiry
 from gateway.background.pairs import finish_pairs
+from gateway.background.stripper import strip_files
 from gateway.background.timers import Timers
 from gateway.background.transcriber import Transcriber
 from gateway.erasure_signal import SqlErasureSignal
@@ -20,7 +21,7 @@ from gateway.speech.settings import read_speech_settings
 
 _CLEANUP_EVERY_S, _ERASURE_EVERY_S, _PAIRS_EVERY_S = 600.0, 30.0, 5.0
 _TRANSCRIPTION_EVERY_S, _STOP_CHECK_S = 2.0, 0.5
-_DUTY_PHONES_EVERY_S = 10.0
+_DUTY_PHONES_EVERY_S, _STRIPPING_EVERY_S = 10.0, 10.0
 
 
 class GatewayChild(Worker):
@@ -53,6 +54,8 @@ class GatewayChild(Worker):
         timers.start("cleanup", partial(clean_up, *stores, pending, expiry), every_s=_CLEANUP_EVERY_S).set()
         timers.start("pair", partial(finish_pairs, pending, rpc), every_s=_PAIRS_EVERY_S)
         timers.start("duty_phones", partial(copy_duty_phones, rpc), every_s=_DUTY_PHONES_EVERY_S)
+        strip = partial(strip_files, database, services.storage, rpc)
+        timers.start("stripping", strip, every_s=_STRIPPING_EVERY_S)
         eraser = Eraser(rpc, services.uploads.erase)
         erasure_due = timers.start("erasure", eraser.erase_all, every_s=_ERASURE_EVERY_S)
         _start_transcriber(services, timers)

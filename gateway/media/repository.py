@@ -56,7 +56,7 @@ _DELETE_EXPIRED = sa.text("DELETE FROM transfers WHERE expires_at <= clock_times
 
 
 class SqlUploads:
-    """Uploads in PostgreSQL. A row changes only when it gets a missing preview or is marked as used."""
+    """Uploads in PostgreSQL. A row only gets a missing preview, is marked as used, or loses its position."""
 
     def __init__(self, database: Database) -> None:
         self._database = database

@@ -95,6 +95,12 @@ class Storage:
         self._sync_folders(kept)
         return str(kept.relative_to(self._root))
 
+    def replace(self, path: str, file: Path) -> None:
+        """Put a temporary file in the place of a stored one, durably and in one step."""
+        file.chmod(FILE_MODE)
+        _sync(file)
+        self._sync_folders(file.replace(self.locate(path)))
+
     def locate(self, path: str) -> Path:
         """Return the absolute path of a file. Raises: ValueError for a path outside of the folder."""
         found = (self._root / path).resolve()

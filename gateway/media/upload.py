@@ -1,4 +1,4 @@
-"""Uploads. Each is stored once for its idempotency key, and never changes."""
+"""Uploads. Each is stored once for its idempotency key, and what is served of it never changes."""
 
 import threading
 from collections import OrderedDict

@@ -18,8 +18,8 @@ texts:
     zh: "信息来自您或代办人填写的内容、社区的居民和房屋登记、网格员走访，以及12345热线转来的工单。"
     en: "It comes from you or somebody acting for you, the community's register of residents and homes, grid workers' visits, and tickets of the 12345 hotline."
   optional:
-    zh: "上报可以不留电话，也可以匿名，但我们就无法给您回电。定位、相机和麦克风经您允许才会使用；照片和视频可能带有拍摄时间和地点。"
-    en: "You can report without a phone number or anonymously, but we then cannot call you back. Location, camera and microphone are used only with your permission. Photos and videos may carry the time and place at which they were taken."
+    zh: "上报可以不留电话，也可以匿名，但我们就无法给您回电。定位、相机和麦克风经您允许才会使用；照片和视频可能带有拍摄时间和地点，保密或匿名上报的，我们会去掉其中的地点和设备信息。"
+    en: "You can report without a phone number or anonymously, but we then cannot call you back. Location, camera and microphone are used only with your permission. Photos and videos may carry the time and place at which they were taken. If you report confidentially or anonymously, we remove the place and the device from them."
   sensitive:
     zh: "证件号码、关怀需求、走访中记下的健康状况、不满十四周岁未成年人的信息属于敏感个人信息，是核实身份、登记住户和提供照护所必需的，泄露可能危害人身和财产安全。登记的姓名、证件号码、电话、关怀需求和走访记录均加密保存。"
     en: "Identity numbers, care needs, health details noted at visits, and data on children under 14 are sensitive, and could harm you if disclosed. We need them to confirm identities, register households and arrange care. The register's names, identity numbers, phone numbers, care needs and visit notes are stored encrypted."

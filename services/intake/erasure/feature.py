@@ -2,7 +2,7 @@
 
 from chassis.features import Feature, NoOpenMatters, impersonal, kept
 from services.intake.case.hooks import AFTER_SAVE, LIST_ERASED_FILES
-from services.intake.erasure import erasing, expiry, persons, proposals, queue, todos
+from services.intake.erasure import erasing, expiry, persons, proposals, queue, stripping, todos
 from services.intake.hooks import DELETE_HASHES
 
 # Finds each reply that has one of the ids anywhere. Most begin with a case's id and have no other, which
@@ -21,10 +21,11 @@ END
 
 ERASURE = Feature(
     commands=proposals.COMMANDS,
-    queries=(*proposals.QUERIES, *persons.QUERIES, *erasing.QUERIES, *expiry.QUERIES),
-    tables=(kept("case_erasure"), impersonal("sealed_document")),
+    queries=(*proposals.QUERIES, *persons.QUERIES, *erasing.QUERIES, *expiry.QUERIES, *stripping.QUERIES),
+    tables=(kept("case_erasure"), impersonal("sealed_document", "file_to_strip")),
     hooks=(
         AFTER_SAVE.attach(queue.queue_removed_files),
+        AFTER_SAVE.attach(stripping.queue_sent_files),
         LIST_ERASED_FILES.attach(queue.list_blacked_out_files),
         DELETE_HASHES.attach(_CLEAR_FINGERPRINTS),
     ),

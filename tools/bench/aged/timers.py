@@ -71,6 +71,7 @@ def _list_gateway_jobs() -> Jobs:
     from gateway.background.eraser import Eraser  # noqa: PLC0415
     from gateway.background.expiry import MediaExpiry  # noqa: PLC0415
     from gateway.background.pairs import finish_pairs  # noqa: PLC0415
+    from gateway.background.stripper import strip_files  # noqa: PLC0415
     from gateway.pending_commands import SqlPendingCommands  # noqa: PLC0415
     from gateway.wsgi import serve  # noqa: PLC0415
 
@@ -83,6 +84,7 @@ def _list_gateway_jobs() -> Jobs:
         **{f"cleanup {type(each).__name__}": each.delete_expired for each in (*stores, pending, expiry)},
         "pair": partial(finish_pairs, pending, rpc),
         "duty_phones": partial(copy_duty_phones, rpc),
+        "stripping": partial(strip_files, database, services.storage, rpc),
         "erasure": Eraser(rpc, services.uploads.erase).erase_all,
     }
 

@@ -1,0 +1,56 @@
+"""The queue of files whose position and device could give away a confidential or anonymous reporter."""
+
+from datetime import timedelta
+from uuid import UUID
+
+import sqlalchemy as sa
+
+from chassis.context import Context
+from chassis.data.engine import Database
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.processing.queries import answer_system
+from contracts.intake.erasure_queries import ClaimFilesToStrip
+from services.intake.case.model.case import Case
+from services.intake.case.steps.inheritance import is_made_from
+from services.intake.case.store.repository import CaseStore
+
+RETRY_AFTER = timedelta(minutes=10)
+_BATCH_SIZE = 10
+
+_ADD = sa.text("INSERT INTO file_to_strip SELECT unnest(CAST(:ids AS uuid[])) ON CONFLICT DO NOTHING")
+_DELETE = sa.text("DELETE FROM file_to_strip WHERE media_id = ANY(:ids)")
+_CLAIM = sa.text("""
+UPDATE file_to_strip SET due_at = now() + :retry_after WHERE media_id IN (
+    SELECT media_id FROM file_to_strip WHERE due_at <= now()
+    ORDER BY due_at LIMIT :limit FOR UPDATE SKIP LOCKED
+) RETURNING media_id
+""")
+
+
+def queue_sent_files(case: Case, before: Case | None, uow: UnitOfWork) -> None:
+    """Queue the files that a step adds to a report that is confidential or anonymous at that moment.
+
+    Files that are there already stay as they are, or anybody who may set the mark could spoil evidence.
+    """
+    if not (case.confidential or case.report.anonymous):
+        return
+    held = {each.media_id for each in before.documents} if before else set()
+    added = {each.media_id for each in case.report_files} - held
+    if added and (before or not _is_split_off(case, uow)):
+        uow.connection.execute(_ADD, {"ids": sorted(added)})
+
+
+def _is_split_off(case: Case, uow: UnitOfWork) -> bool:
+    """Return whether a new case has its files from an earlier one."""
+    source = uow.store(CaseStore).get(case.split_with[0]) if case.split_with else None
+    return source is not None and is_made_from(case, source)
+
+
+def claim_files(database: Database, _context: Context, query: ClaimFilesToStrip) -> tuple[UUID, ...]:
+    """Forget the files that are stripped, and return the next ones."""
+    with database.engine.begin() as connection:
+        connection.execute(_DELETE, {"ids": list(query.stripped)})
+        return tuple(connection.scalars(_CLAIM, {"retry_after": RETRY_AFTER, "limit": _BATCH_SIZE}))
+
+
+QUERIES = (answer_system(ClaimFilesToStrip, claim_files),)
