@@ -17,6 +17,7 @@ from uuid import UUID
 
 import msgspec
 
+from chassis.crypto.access_record import AccessRecord
 from chassis.local_time import to_local_day
 
 PERIOD = timedelta(days=29)
@@ -37,7 +38,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
     period whose key may have encrypted stored data; 0 means unknown. `deleted` maps each deleted person to
     the time of deletion, so that a restored backup does not bring their data back. `erased` has the record of
     each erasure in a case, as JSON. These records are never removed, because a backup of any age can bring
-    back the erased text of a case.
+    back the erased text of a case. `access` lets a restore take away the access that has ended.
     """
 
     period: int
@@ -45,6 +46,7 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
     settled: int = 0
     deleted: dict[UUID, datetime] = {}
     erased: dict[UUID, str] = {}
+    access: AccessRecord = msgspec.field(default_factory=AccessRecord)
 
     @property
     def needed(self) -> int:
@@ -59,6 +61,11 @@ class KeyFile(msgspec.Struct, frozen=True, kw_only=True):
         for _ in range(period - self.period):
             key = sha256(_NEXT + key).digest()
         return key
+
+    def has_same_keys(self, other: KeyFile) -> bool:
+        """Return whether both files descend from the same first key."""
+        period = max(self.period, other.period)
+        return self.derive_key(period) == other.derive_key(period)
 
     def settle_in(self, period: int) -> KeyFile:
         """Return a copy that records that all data has been re-encrypted in `period`.
@@ -168,10 +175,16 @@ class PeriodKeys:
             lambda file: msgspec.structs.replace(file, erased={erasure_id: record} | file.erased)
         )
 
+    def update_access(self, change: Callable[[AccessRecord], AccessRecord]) -> None:
+        """Change the record of access in the key file."""
+        self._update_file(lambda file: msgspec.structs.replace(file, access=change(file.access)))
+
     def _update_file(self, change: Callable[[KeyFile], KeyFile]) -> None:
         with _file_lock(self._path):
-            self._file = change(read(self._path))
-            replace(self._path, self._file)
+            known = read(self._path)
+            self._file = change(known)
+            if self._file != known:
+                replace(self._path, self._file)
         self._keys.clear()
 
 

@@ -1,4 +1,4 @@
-"""Queries about erasures in cases."""
+"""Queries about erasures in cases, and about the marks that a restore repeats like them."""
 
 from typing import ClassVar
 from uuid import UUID
@@ -86,3 +86,9 @@ class FindExpiredFiles(IntakeQuery[tuple[UUID, ...]], WritingQuery[tuple[UUID, .
     media_ids: tuple[UUID, ...]
     days: int
     in_orders: FilesInOrders
+
+
+class ListLaterMarks(IntakeQuery[dict[UUID, str | None]]):
+    """The cases whose confidentiality has changed lately, each with the role that marked it, or null."""
+
+    method: ClassVar[str] = "later_marks"

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 import sqlalchemy as sa
 
+from chassis.crypto.access_record import hash_grant
 from chassis.data.engine import Database
 from contracts.appointments import Appointment
 from contracts.registry.views.sessions import SessionEnd
@@ -23,6 +24,7 @@ _OPEN = sa.select(*sessions.c[_COLUMNS]).where(
 )
 _FIND_SESSION = _OPEN.where(sessions.c.token_hash == sa.bindparam("token_hash"))
 _SESSIONS_OF = _OPEN.where(sessions.c.account_id == sa.bindparam("account_id"), sessions.c.kind == STAFF)
+_TOKENS = _OPEN.where(sessions.c.kind != STAFF)
 _RECORD_PLACE = sa.text(
     "UPDATE sessions SET scope = :scope, display_name = :display_name, appointments = :appointments,"
     " reorganisations = :reorganisations, revision = :revision WHERE token_hash = :token_hash"
@@ -150,6 +152,12 @@ class SqlSessions:
         """End all sessions of a department's software and officers; return their number."""
         with self._database.engine.begin() as connection:
             return connection.execute(_REVOKE_AT, {"department": department}).rowcount
+
+    def list_grants(self) -> dict[str, Session]:
+        """Return the valid tokens of departments and keys of programs, by their name in the access record."""
+        with self._database.reading() as connection:
+            found = [_decode_session(row) for row in connection.execute(_TOKENS)]
+        return {hash_grant("token", each.token_hash.hex()): each for each in found}
 
     def delete_ended(self, *, after: timedelta) -> int:
         """Delete the sessions that ended more than `after` ago; return their number."""

@@ -11,12 +11,14 @@ from chassis.local_time import to_local_day
 from contracts.dispatch.queries import CountDepartmentOrders
 from contracts.envelope import uuid7
 from contracts.registry.commands.reference import DefineDepartment
+from contracts.topology import name_department_user
 from gateway.auth.sessions import CACHED_S
 from ops.admin.service_database import AT_THE_MACHINE, make_operator_context, open_service_database
 from ops.cell import Cell
 from ops.definitions import read_department_codes
 from ops.department_list import DepartmentList, refuse_other_name
 from ops.errors import OperatorError
+from ops.runtime import period_keys
 from ops.runtime.department_settings import (
     get_settings_path,
     revoke_all_sessions,
@@ -27,7 +29,7 @@ from ops.runtime.display import Display
 from ops.runtime.reference_events import wait_for_reference_data
 from ops.runtime.startup import seed
 from ops.runtime.supervision import Supervisor
-from ops.servers.broker_access import BrokerAccess
+from ops.servers.broker_access import BrokerAccess, get_secret_name
 from ops.servers.department_queues import DepartmentQueues
 from ops.servers.servers import Servers
 from services.dispatch.work_order.counts import count_department_orders
@@ -123,6 +125,7 @@ class DepartmentAdmin:
                 )
             servers = Servers(self._cell)
             with stage("Changing broker password, closing connections"):
+                self._end_password(code)
                 BrokerAccess(self._cell, servers.broker).rotate(code)
             with stage("Replacing token"):
                 revoke_tokens(servers, code)
@@ -153,6 +156,7 @@ class DepartmentAdmin:
                 # The broker's definitions are made from the list as it was when `Servers` read it.
                 servers = Servers(self._cell)
             with stage("Deleting broker user, closing connections"):
+                self._end_password(code)
                 BrokerAccess(self._cell, servers.broker).revoke(code)
             with stage("Revoking tokens and sessions"):
                 wait_for_reference_data(servers.databases, seconds=_REFERENCE_S)
@@ -161,6 +165,9 @@ class DepartmentAdmin:
                 time.sleep(CACHED_S)
             with stage("Checking queue"):
                 return DepartmentQueues(servers.broker.url("operator")).remove(code, drop=drop_queue)
+
+    def _end_password(self, code: str) -> None:
+        period_keys.end_password(self._cell, self._cell.secret(get_secret_name(name_department_user(code))))
 
 
 def _load_departments(servers: Servers) -> dict[str, Department]:

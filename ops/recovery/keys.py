@@ -47,9 +47,17 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
                     sealing_version=each.sealing_version,
                     secrets=each.secrets,
                     departments=each.departments,
+                    periods=self._end_passwords(each.secrets),
                     earlier=(),
                 )
         return self
+
+    def _end_passwords(self, earlier: dict[str, str]) -> KeyFile | None:
+        """Return the period keys, with the broker passwords that departments have lost since as ended."""
+        then, now = (select_department_passwords(each).values() for each in (earlier, self.secrets))
+        if self.periods is None:
+            return None
+        return msgspec.structs.replace(self.periods, access=self.periods.access.end({*then} - {*now}))
 
     def check(self, manifest: Manifest) -> None:
         """Check that these keys belong to a backup. Raises: OperatorError."""
@@ -136,8 +144,7 @@ def _belong_to_same_cell(one: Keys, other: Keys) -> bool:
     if one.periods is None or other.periods is None:
         return True
     # Two cells that were restored from a backup without period keys have each made their own.
-    period = max(one.periods.period, other.periods.period)
-    return one.periods.derive_key(period) == other.periods.derive_key(period)
+    return one.periods.has_same_keys(other.periods)
 
 
 def _merge_keys(known: Keys, keys: Keys, *, at: datetime) -> Keys:

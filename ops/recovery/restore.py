@@ -15,7 +15,7 @@ from ops.cell import DATABASES, Cell, LostSecretsError
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram, end_processes, get_base_environment, run_module
-from ops.recovery import archive, ballot_file, keys, manifest, media, nameless, vote_keys, votes
+from ops.recovery import access, archive, ballot_file, keys, manifest, media, nameless, vote_keys, votes
 from ops.recovery.ballot_file import SecretBallot
 from ops.recovery.keys import Keys
 from ops.recovery.manifest import Manifest
@@ -196,6 +196,7 @@ def resume_databases(
     clear_ballots.seal(cell, servers, mode=mode)
     votes.settle(cell, servers, display, mode=mode)
     nameless.remove_unreadable(cell, servers, display, mode=mode)
+    access.withdraw_again(cell, servers, display, mode=mode, backup=known_until)
     return rolled_back
 
 

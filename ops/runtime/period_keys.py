@@ -5,7 +5,7 @@ from pathlib import Path
 
 import msgspec
 
-from chassis.crypto.period_keys import KeyFile, generate_file, read, replace
+from chassis.crypto.period_keys import KeyFile, PeriodKeys, generate_file, read, replace
 from ops.cell import Cell, LostSecretsError
 
 _VARIABLE = "QIAOTOU_PERIOD_KEYS"
@@ -40,16 +40,22 @@ def read_if_exists(cell: Cell) -> KeyFile | None:
 def restore_from(cell: Cell, copy: KeyFile | None) -> None:
     """Restore the keys from a copy of the key file.
 
-    The deleted persons and the erasures in the copy are merged with those in the current file.
+    Its records of deleted persons, erasures and access are merged with those in the current file.
     """
     if copy is None:
         return
     known = read_if_exists(cell)
     if known is not None:
+        access = copy.access.merge(known.access) if copy.has_same_keys(known) else copy.access
         copy = msgspec.structs.replace(
-            copy, deleted=copy.deleted | known.deleted, erased=copy.erased | known.erased
+            copy, deleted=copy.deleted | known.deleted, erased=copy.erased | known.erased, access=access
         )
     replace(get_path(cell), copy)
+
+
+def end_password(cell: Cell, password: str) -> None:
+    """Record that a department's broker password has ended, so that no restore brings it back."""
+    PeriodKeys(ensure_file(cell)).update_access(lambda known: known.end([password]))
 
 
 def allow_earlier_periods(cell: Cell) -> None:

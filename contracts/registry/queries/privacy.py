@@ -1,5 +1,6 @@
 """Queries about a person's own data, and requests to correct or delete it."""
 
+from datetime import datetime
 from typing import Annotated, ClassVar
 from uuid import UUID
 
@@ -60,3 +61,16 @@ class RecordErasure(RegistryWritingQuery[None]):
 
     method: ClassVar[str] = "record_erasure"
     record: ErasureRecord
+
+
+class RecordAccess(RegistryWritingQuery[None]):
+    """Record outside the databases who has access, so that a restore revives none that has ended.
+
+    `tokens` are the hashes of the tokens and keys that were valid `at` that time. `marks` answers
+    `ListLaterMarks`.
+    """
+
+    method: ClassVar[str] = "record_access"
+    at: datetime
+    tokens: tuple[str, ...]
+    marks: dict[UUID, str | None]

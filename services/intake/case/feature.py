@@ -7,8 +7,10 @@ from services.blackout import TextTable
 from services.intake import metrics
 from services.intake.case import timers
 from services.intake.case.handlers.loop import COMMANDS, EVENTS
+from services.intake.case.hooks import AFTER_SAVE
 from services.intake.case.queries import own_reports, todos, workload
 from services.intake.case.queries.cases import QUERIES, count_open_by_state
+from services.intake.case.store import later_marks
 from services.intake.hooks import CASE_TEXTS
 
 OPEN_CASES = metrics.OpenCases()
@@ -35,7 +37,7 @@ def _show_open_cases(database: Database) -> None:
 
 CASES = Feature(
     commands=COMMANDS,
-    queries=(*QUERIES, *workload.QUERIES, *own_reports.QUERIES),
+    queries=(*QUERIES, *workload.QUERIES, *own_reports.QUERIES, *later_marks.QUERIES),
     events=EVENTS,
     timers=(
         WhenDue("archive_rested", timers.archive_all_due),
@@ -48,8 +50,10 @@ CASES = Feature(
         erased("cases", "case_timeline", "case_words"),
         kept("case_supporter", why=ONLY_IDS),
         impersonal("case_number", "case_salt", "case_seal", "case_wait", "summed_week", "used_photo"),
+        impersonal("later_mark"),
     ),
     hooks=(
+        AFTER_SAVE.attach(later_marks.note_change),
         CASE_TEXTS.attach(
             TextTable(
                 "cases",

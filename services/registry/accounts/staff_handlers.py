@@ -80,13 +80,16 @@ def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
         staff.require_cover(found.account, others, today=today)
     account = staff.close(found.account, now=uow.now, today=today)
     change_account(found.account, account, uow)
-    invitation_repository.withdraw(uow.connection, command.account_id)
-    identity_repository.remove(uow.connection, command.account_id)
-    invitation_repository.set_password(
-        uow.connection, command.account_id, get_password_hasher().get_unknown_hash()
-    )
+    end_sign_in(command.account_id, uow)
     record(uow, command.account_id, AccountAction.CLOSED, other=command.successor)
     return build_account_view(_replace_account(found, account))
+
+
+def end_sign_in(account_id: UUID, uow: UnitOfWork) -> None:
+    """Take the invitation, the linked identity and the password from an account that is being closed."""
+    invitation_repository.withdraw(uow.connection, account_id)
+    identity_repository.remove(uow.connection, account_id)
+    invitation_repository.set_password(uow.connection, account_id, get_password_hasher().get_unknown_hash())
 
 
 def publish_appointment_changes(database: Database) -> None:

@@ -25,7 +25,14 @@ def test_it_asks_for_duty_numbers_and_with_a_speech_server_for_recordings(
     child.run()
 
     jobs = dict(call.args for call in timers.start.call_args_list)
-    assert jobs.keys() - {"transcription"} == {"cleanup", "pair", "duty_phones", "erasure"}
+    assert jobs.keys() - {"transcription"} == {
+        "cleanup",
+        "pair",
+        "duty_phones",
+        "stripping",
+        "access",
+        "erasure",
+    }
     for name in jobs.keys() & {"duty_phones", "transcription"}:
         jobs[name]()
     asked = {each.method for each in cell.rpc.asked}

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from chassis.crypto.access_record import hash_grant
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.recovery import keys
@@ -103,6 +104,24 @@ def test_a_new_key_after_a_restore_does_not_replace_that_of_a_later_backup(
     back_up(restored, file)
     assert restored.secret("sealing key 2") != held.secrets["sealing key 2"]
     assert keys.read(file).for_backup(second).secrets == held.secrets
+
+
+@pytest.mark.parametrize("change", CHANGES)
+def test_a_broker_password_that_a_later_backup_lacks_has_ended(cell: Cell, file: Path, change: str) -> None:
+    (first, _), password = back_up(cell, file), cell.secret(PASSWORD)
+    CHANGES[change](cell)
+    back_up(cell, file)
+    is_gone = change in {"department rotate", "department remove"}
+    assert (hash_grant(password) in keys.read(file).for_backup(first).periods.access.ended) is is_gone
+
+
+def test_a_cell_keeps_its_record_of_access_only_for_its_own_backup(cell: Cell, tmp_path: Path) -> None:
+    own, foreign = keys.collect_from_cell(cell), Cell(tmp_path / "foreign")
+    period_keys.ensure_file(foreign)
+    for each in (cell, foreign):
+        period_keys.end_password(each, "lost")
+        keys.install(own, each)
+    assert [len(period_keys.read_if_exists(each).access.ended) for each in (cell, foreign)] == [1, 0]
 
 
 def test_a_file_that_is_up_to_date_is_not_written_again(cell: Cell, file: Path) -> None:

@@ -67,6 +67,8 @@ def _run_program(timer: str, url: str) -> None:
 
 def _list_gateway_jobs() -> Jobs:
     from gateway.app_services import app_services_of  # noqa: PLC0415 - slow to import
+    from gateway.auth.repository import SqlSessions  # noqa: PLC0415
+    from gateway.background.access import record_access  # noqa: PLC0415
     from gateway.background.duty_phones import copy_duty_phones  # noqa: PLC0415
     from gateway.background.eraser import Eraser  # noqa: PLC0415
     from gateway.background.expiry import MediaExpiry  # noqa: PLC0415
@@ -85,6 +87,7 @@ def _list_gateway_jobs() -> Jobs:
         "pair": partial(finish_pairs, pending, rpc),
         "duty_phones": partial(copy_duty_phones, rpc),
         "stripping": partial(strip_files, database, services.storage, rpc),
+        "access": partial(record_access, SqlSessions(services.database), rpc),
         "erasure": Eraser(rpc, services.uploads.erase).erase_all,
     }
 

@@ -1,0 +1,74 @@
+"""The record by which a restore revives no access. It is kept in the file of period keys. Pure.
+
+A grant is anything that lets somebody in: an open account, a password, a role at a place, a token. The record
+knows each only by a hash, so it holds no personal data, and it can take access away but never give any.
+"""
+
+from collections.abc import Iterable, Mapping
+from datetime import date, datetime
+from hashlib import sha256
+from uuid import UUID
+
+import msgspec
+from msgspec.structs import replace
+
+# The first and the last day of a grant.
+type Span = tuple[date, date]
+
+
+def hash_grant(*parts: object) -> str:
+    """Return the name of a grant in the record."""
+    return sha256("\0".join(map(str, parts)).encode()).hexdigest()[:24]
+
+
+class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
+    """What a cell has seen of its access from `since` to `until`, in real time.
+
+    `held` are the grants at `until`, in the cell's `epoch`; roles have their span. `ended` are those that
+    were held and are gone. They are never removed, because a backup of any age can bring them back.
+    `marks` has the cases that became confidential after they were reported, with the role that marked each.
+    """
+
+    since: datetime | None = None
+    until: datetime | None = None
+    epoch: int = 0
+    held: dict[str, Span | None] = {}
+    ended: frozenset[str] = frozenset()
+    marks: dict[UUID, str] = {}
+
+    def observe(
+        self, held: dict[str, Span | None], marks: Mapping[UUID, str | None], *, epoch: int, at: datetime
+    ) -> AccessRecord:
+        """Return the record with the grants that are held `at` a time; a mark of None was lifted."""
+        # What a restore has lost was not taken away, and a younger backup may still bring it back.
+        before = self.held if epoch == self.epoch else {}
+        return AccessRecord(
+            since=self.since or at,
+            until=at,
+            epoch=epoch,
+            held=held,
+            ended=self.ended.union(before).difference(held),
+            marks={case_id: by for case_id, by in {**self.marks, **marks}.items() if by is not None},
+        )
+
+    def end(self, passwords: Iterable[str]) -> AccessRecord:
+        """Return the record with these broker passwords as ended. No database holds them."""
+        return replace(self, ended=self.ended.union(map(hash_grant, passwords)))
+
+    def merge(self, own: AccessRecord) -> AccessRecord:
+        """Return this copy from a key file, joined with the record that the restoring cell has itself."""
+        ended = self.ended | own.ended
+        if self.until is None or own.until is None:
+            return replace(own if self.until is None else self, ended=ended)
+        if self.epoch != own.epoch:
+            # The cell has gone its own way since a restore, and cannot speak for the one that wrote the copy.
+            return replace(self, ended=ended, marks=own.marks | self.marks)
+        later = own if own.until > self.until else self
+        return replace(later, ended=ended.difference(later.held))
+
+    def list_gaps(self, backup: datetime | None, now: datetime) -> list[tuple[datetime | None, datetime]]:
+        """Return the periods after a backup that the record does not cover; None is its unknown time."""
+        if self.since is None or self.until is None or (backup is not None and self.until <= backup):
+            return [(backup, now)]
+        is_older = backup is None or backup < self.since
+        return [*([(backup, self.since)] if is_older else []), (self.until, now)]
