@@ -24,7 +24,7 @@ from ops.commands.common import (
     is_confirmed,
 )
 from ops.errors import OperatorError
-from ops.recovery import keys, media, nameless, trial, vote_keys
+from ops.recovery import access, keys, media, nameless, trial, vote_keys
 from ops.recovery import restore as cell_restore
 from ops.recovery.manifest import Manifest
 from ops.recovery.rollback import RollbackResult
@@ -258,12 +258,13 @@ def _restore(
     with cell.locked("cell"):
         # Going back in time must not bring back a setting that was removed, such as one that deletes media.
         own_settings = settings.load_saved(cell) if replace and _is_own_backup(cell, found) else None
-        latest_secrets = None if own_settings is None else cell.secrets()
+        if own_settings is not None:
+            access.record_now(cell)
         if replace:
-            # Who was deleted must not come back with the backup.
-            left = period_keys.read_if_exists(cell)
             kept = {"prometheus": own_settings is not None, "media": not media.is_in(out)}
             delete_data(cell, keep=[name for name, is_kept in kept.items() if is_kept])
+            # Who was deleted, and access that has ended, must not come back with the backup.
+            left = period_keys.read_if_exists(cell)
             cell.reset_identity()
             period_keys.restore_from(cell, left)
         restored = cell_restore.Restore(Cell(cell.folder), display).run(out, keys_file, live_media=live_media)
@@ -274,19 +275,6 @@ def _restore(
     _show_rollback_result(restored.rolled_back, display)
     if restored.without_file:
         display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
-    if not cell.is_trial:
-        _warn_of_changed_access(cell, latest_secrets or keys.read(keys_file).secrets, display)
-
-
-def _warn_of_changed_access(cell: Cell, latest_secrets: dict[str, str], display: Display) -> None:
-    latest, restored = map(keys.select_department_passwords, (latest_secrets, cell.secrets()))
-    if codes := sorted({code for code, _ in latest.items() ^ restored.items()}):
-        display.warning(
-            f"The access of {', '.join(codes)} was changed after this backup, and is now as it was then. "
-            "Repeat ./qiaotou department rotate, add or remove, and hand out the new settings files.",
-            f"{'、'.join(codes)} 的接入在这次备份之后改过，现已回到当时的样子。"
-            "请重做 ./qiaotou department rotate、add 或 remove，再把新的设置文件交给对方。",
-        )
 
 
 def _is_own_backup(cell: Cell, backup: Manifest) -> bool:
