@@ -1,7 +1,10 @@
-"""A report that becomes confidential comes back to the dispatcher."""
+"""A report that becomes confidential comes back to the dispatcher; one sent so loses its photos' metadata."""
 
+import psycopg
+
+from tests.component.gateway.pictures import a_photo_that_knows_where
 from tests.e2e.conftest import District
-from tests.e2e.district import WORKER, a_report
+from tests.e2e.district import WORKER, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.e2e.walking import DISPATCHER, RESIDENT, Trail
 
@@ -49,3 +52,19 @@ def test_a_complaint_that_nobody_ticked_reaches_its_investigator_with_a_version(
     trail.take(DISPATCHER, case_id, "classification", {"category": "0702"})
     case = trail.case_when(case_id, "classified")
     assert (case["confidential"], case["redaction"]["text"]) == (True, VERSION)
+
+
+def test_the_background_process_strips_the_original_of_a_confidential_reports_photo(
+    district: District,
+) -> None:
+    (number,) = heads_of("c02-g01", at_most=1)
+    reporter = signed_in(district, number)
+    media_id = reporter.upload(a_photo_that_knows_where()).json()["media_id"]
+    with psycopg.connect(district.database("gateway")) as connection:
+        ((path,),) = connection.execute("SELECT original_path FROM uploads WHERE media_id = %s", [media_id])
+    original = district.cell.media / path
+    assert b"canary-camera" in original.read_bytes()
+
+    assert reporter.post("/cases", a_report(grid="c02-g01", evidence=[media_id], confidential=True)).ok
+
+    assert b"canary-camera" not in eventually(original.read_bytes, lambda kept: b"canary-camera" not in kept)
