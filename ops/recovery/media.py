@@ -27,7 +27,10 @@ def match(media: Path, names: Collection[str], *, source: Path) -> None:
         for found in (source / name, source / SET_ASIDE / name):
             if found.is_file() and not (media / name).exists():
                 (media / name).parent.mkdir(mode=archive.DIRECTORY_MODE, parents=True, exist_ok=True)
-                archive.copy_file(found, media / name, link=True)
+                if source == media:
+                    found.rename(media / name)
+                else:
+                    archive.copy_file(found, media / name, link=True)
     for path in list(list_files_below(media, without=list_working_files(media))):
         if (name := str(path.relative_to(media))) not in names:
             os.renames(path, media / SET_ASIDE / name)

@@ -18,12 +18,12 @@ from contracts.envelope import decode, get_epoch
 from gateway.media.storage import describe_file
 from ops.program import find_processes
 from ops.recovery import manifest
-from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
 from ops.waiting import wait_until
 from tests.e2e import http_client
 from tests.e2e.district import new_session
+from tests.support.backups import write_backup
 from tests.support.cells import RunningCell, own_cell, start
 from tools.fault.checker import Verdict, check, read_and_check
 from tools.fault.final_state import load
@@ -112,7 +112,7 @@ def run_and_destroy(kept: Path) -> BeforeLoss:
             wait_for(lambda: len(archived) >= BEFORE, "some are archived before")
             reported_before, archived_before = frozenset(loops.tally.accepted), frozenset(archived)
             began = time.time()
-            Backup(cell, QUIET).make(kept / "out", kept / "keys")
+            write_backup(cell, kept / "out", kept / "keys")
             enough = len(archived) + AFTER
             wait_for(lambda: len(archived) >= enough, "some are archived after")
             assert not loops.refusals()

@@ -157,7 +157,7 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     check(page)
     press(page, "暂时不用短信")
     page.get_by_text("还没有备份").wait_for()
-    new.run("backup", str(new.folder / "backup"), "--keys", str(new.folder / "keys.json"))
+    new.run("backup", "setup", str(new.folder / "backup"), "--keys", str(new.folder / "backup keys"))
     page.get_by_text("共9步，已完成9步").wait_for()
     press(page, "回到总览")
     page.get_by_text(f"邀请单印的是本机地址 {new.base}").wait_for()

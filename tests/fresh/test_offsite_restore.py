@@ -37,10 +37,10 @@ pytestmark = pytest.mark.release
 SETTINGS = {"QIAOTOU_MAP_CREDIT": "the survey bureau", "QIAOTOU_MAP_KEY": "the-secret-key-of-the-map"}
 
 
-def offsite(cell: Cell, *arguments: object, code: int = 0) -> str:
-    command = [sys.executable, "-m", "ops", "offsite", *map(str, arguments), "--cell", str(cell.folder)]
+def run(cell: Cell, *arguments: object) -> str:
+    command = [sys.executable, "-m", "ops", *map(str, arguments), "--cell", str(cell.folder)]
     done = subprocess.run(command, capture_output=True, text=True, check=False, cwd=REPOSITORY)
-    assert done.returncode == code, done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
     return " ".join(done.stdout.split())
 
 
@@ -78,10 +78,10 @@ def stamps(folder: Path) -> dict[Path, int]:
 
 
 def wait_for_scheduled_backup(running: RunningCell) -> None:
-    record, now = backup_schedule.get_record_file(running.cell), datetime.now(UTC)
+    record, now = running.cell.backup_record, datetime.now(UTC)
     record.write_text((now - backup_schedule.EVERY).isoformat())
     is_made = wait_until(lambda: (backup_records.read(record) or now) > now, seconds=300)
-    assert is_made, (running.cell.logs / "offsite.log").read_text()
+    assert is_made, (running.cell.logs / "backup.log").read_text()
 
 
 def assert_no_ballot_or_key_in_repository(cell: Cell, ballots: list[Trace], *, present: bytes) -> None:
@@ -113,7 +113,7 @@ def test_a_cell_comes_back_with_photos_names_and_ballots(tmp_path: Path) -> None
             with closing(Committee(port)) as committee:
                 committee.open(lasts=timedelta(hours=1))
             ballots = cast(cell, committee, range(2))
-            offsite(cell, "setup", repository, *key_place, "--ssh-key", tmp_path / "first")
+            run(cell, "backup", "setup", repository, *key_place, "--ssh-key", tmp_path / "first")
 
             people = sign_in_participants(LOOPBACK, port, PASSWORD, first.department(DEPARTMENT))
             with client_of(cell) as client:
@@ -124,7 +124,7 @@ def test_a_cell_comes_back_with_photos_names_and_ballots(tmp_path: Path) -> None
             wait_for_scheduled_backup(first)
 
             before = stamps(far)
-            said = offsite(cell, "check")
+            said = run(cell, "backup", "check")
             assert f"Cases: 1. Names: {len(known)}." in said
             assert "secret votes: 3." in said
             assert_no_ballot_or_key_in_repository(cell, ballots, present=committee.vote_id.encode())
@@ -138,8 +138,9 @@ def test_a_cell_comes_back_with_photos_names_and_ballots(tmp_path: Path) -> None
         (tmp_path / "first").unlink()
         access = (*key_place, "--ssh-key", tmp_path / "second")
         with own_cell("second") as cell:
-            assert "Backups: 2" in offsite(cell, "list", *access)
-            assert "makes no backups yet" in offsite(cell, "restore", *access)
+            assert "Backups: 2" in run(cell, "backup", "list", *access)
+            assert stamps(far) == before
+            assert "This is the live cell" in run(cell, "restore", "--live", *access)
             second = start(cell)
             assert SETTINGS.items() <= settings.load_saved(cell).items()
             assert get(second, "dispatcher", f"/cases/{case}").ok
@@ -147,6 +148,8 @@ def test_a_cell_comes_back_with_photos_names_and_ballots(tmp_path: Path) -> None
             assert names(second) == known != {}
             cast(cell, committee, range(3, 4))
             assert second.count("governance", "ballot_box") == 4
-            assert "--take-over" in offsite(cell, "setup", repository, *access, code=1)
-            assert (second.pid("offsite"), stamps(far)) == (0, before)
+            # It has taken the backups over.
+            assert wait_until(cell.backup_record.exists, seconds=300), (cell.logs / "backup.log").read_text()
+            assert "Backups: 3" in run(cell, "backup", "list")
+            assert cell.backup_record.with_name(backup_records.OFFSITE).exists()
             assert {each.stat().st_mode & 0o777 for each in (far / "keys").iterdir()} == {0o600}

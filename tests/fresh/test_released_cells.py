@@ -20,7 +20,6 @@ from demo.district.company import COMPANY
 from gateway.http.responses import PREFIX
 from gateway.wsgi import describe_only
 from ops.admin.publication import publish
-from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
 from tests.e2e.conftest import District
@@ -28,6 +27,7 @@ from tests.e2e.district import Person, a_report, eventually
 from tests.e2e.neighbours import heads_of, signed_in
 from tests.fresh.inline_district import InlineDistrict, open_inline
 from tests.support import clock
+from tests.support.backups import write_backup
 from tests.support.categories import WATCH
 from tests.support.cells import own_cell, start
 from tools.compatibility import cells
@@ -262,7 +262,7 @@ def test_the_cell_goes_on_elsewhere_from_a_backup(district: District, tmp_path: 
         found = where.person("inspector").get("/cases", limit=100).json()["items"]
         return [(case["number"], case["state"]) for case in found]
 
-    Backup(district.cell, QUIET).make(tmp_path / "out", tmp_path / "keys")
+    write_backup(district.cell, tmp_path / "out", tmp_path / "keys")
     with own_cell("elsewhere") as cell:
         Restore(cell, QUIET).run(tmp_path / "out", tmp_path / "keys")
         start(cell, mode=cell.mode)

@@ -52,6 +52,6 @@ def test_a_case_is_archived_and_backed_up(cell: Cell) -> None:
     assert take_to_the_archive(address)["state"] == "archived"
     assert PostgresServer(cell).data_major == 18
     assert re.search(r"RabbitMQ 4\.", (cell.logs / "rabbitmq.log").read_text())
-    # A timer does not have the administrator's PATH.
-    qiaotou("backup", "--into", beside / "backups", "--keys", beside / "keys.json", path=usual)
-    assert list(beside.glob("backups/*/manifest.json"))
+    # A later shell may not have the administrator's PATH.
+    qiaotou("backup", path=usual)
+    assert list(cell.folder.glob("backups/snapshots/*"))

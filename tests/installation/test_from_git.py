@@ -21,10 +21,10 @@ def test_a_case_is_archived_and_the_cell_upgraded_and_backed_up(installed: Insta
     assert "That failed" not in installed.run("qiaotou", "up", "--detach")
     assert take_to_the_archive(installed.address())["state"] == "archived"
     installed.run("qiaotou", "upgrade")
-    installed.run("qiaotou", "backup", "--into", "backups", "--keys", "keys.json")
+    installed.run("qiaotou", "backup", "setup", "backups", "--keys", "keys")
     installed.run("qiaotou", "down")
-    assert list((installed.work / "backups").glob("*/manifest.json"))
-    assert (installed.work / "keys.json").is_file()
+    assert list((installed.work / "backups").glob("snapshots/*"))
+    assert (installed.work / "keys" / "keys.json").is_file()
 
 
 def test_a_production_cell_is_prepared_in_a_relative_folder(installed: Installation) -> None:

@@ -100,13 +100,10 @@ def test_the_cells_own_users_are_refused_from_there(district: District) -> None:
         assert "Login was refused" in district.remotely(script, succeeds=False)
 
 
-def test_its_file_still_works_after_a_restore_and_the_port_never_moves(
-    district: District, tmp_path: Path
-) -> None:
-    backup = (str(tmp_path / "backup"), "--keys", str(tmp_path / "keys.json"))
-    district.operate("backup", *backup)
+def test_its_file_still_works_after_a_restore_and_the_port_never_moves(district: District) -> None:
+    district.operate("backup")
     district.operate("down")
-    district.operate("restore", *backup, "--replace", "--yes")
+    district.operate("restore", "--replace", "--yes")
     district.operate("down")
     with (
         socket.create_server((district.address, district.port)),

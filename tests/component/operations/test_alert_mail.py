@@ -156,18 +156,18 @@ def test_a_new_process_tells_nothing_again(duty: Duty) -> None:
 
 def test_an_email_that_fails_is_tried_again_and_seen_on_the_page(duty: Duty) -> None:
     duty.box.answer = "451 try later"
-    duty.firing = {("BackupOld", ""): Urgency.OPEN}
+    duty.firing = {("NoOffsiteBackup", ""): Urgency.OPEN}
     assert duty.after(60) == []
     assert [each.value for each in duty.mailer.samples()] == [True]
     duty.firing["AlertsNotMailed", ""] = Urgency.OPEN
     duty.box.answer = "250 OK"
-    assert duty.after(900) == ["【桥头】需要处理：两天没有备份了"]
+    assert duty.after(900) == ["【桥头】需要处理：还没有存在别的机器上的备份"]
     assert [each.value for each in duty.mailer.samples()] == [False]
 
 
 def test_a_mail_server_that_answers_again_is_noticed_though_nothing_is_left_to_tell(duty: Duty) -> None:
     duty.box.answer = "451 try later"
-    duty.firing = {("BackupOld", ""): Urgency.OPEN}
+    duty.firing = {("NoOffsiteBackup", ""): Urgency.OPEN}
     duty.after(60)
     duty.firing = {}
     assert duty.after(900) == []
@@ -176,7 +176,7 @@ def test_a_mail_server_that_answers_again_is_noticed_though_nothing_is_left_to_t
 
 def test_each_email_has_an_id_of_its_own(duty: Duty) -> None:
     for _ in range(2):
-        duty.firing = {("BackupOld", ""): Urgency.OPEN}
+        duty.firing = {("NoOffsiteBackup", ""): Urgency.OPEN}
         duty.after(60)
         duty.firing = {}
         duty.after(600)

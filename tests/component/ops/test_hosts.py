@@ -148,7 +148,7 @@ def test_a_host_does_not_start_beside_another_version(pair: Pair, monkeypatch: p
 
 
 @pytest.mark.parametrize(
-    "command", ["people rotate-key", "restore --after-database", f"hosts remove {SECOND}"]
+    "command", ["people rotate-key", "restore --after-database --live", f"hosts remove {SECOND}"]
 )
 def test_what_would_break_a_running_host_is_refused(pair: Pair, command: str) -> None:
     with start(pair[1]):

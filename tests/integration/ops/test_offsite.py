@@ -10,7 +10,6 @@ from typing import Any
 
 import pytest
 from click.testing import CliRunner
-from ops.recovery.backup import Backup
 
 from gateway import backup_records
 from gateway.media.storage import list_files_below
@@ -19,13 +18,14 @@ from ops.backup import target
 from ops.backup.check import check
 from ops.backup.restic import RESERVE, Repository
 from ops.backup.setup import set_up
+from ops.backup.staging import Backup
 from ops.backup.target import Target
 from ops.backup.upload import back_up
 from ops.cell import DATABASES, Cell
 from ops.cli import main
 from ops.errors import OperatorError
 from ops.recovery import keys
-from ops.runtime import backup_schedule, period_keys
+from ops.runtime import period_keys
 from ops.servers import debian
 from ops.waiting import wait_until
 from tests.integration.ops.recovery.test_recovery import QUIET, databases_of, rows
@@ -69,7 +69,7 @@ def back_up_at(cell: Cell, at: datetime) -> None:
 
 
 def run(cell: Cell, *arguments: object) -> str:
-    ran = CliRunner().invoke(main, ["offsite", *map(str, arguments), "--cell", str(cell.folder)])
+    ran = CliRunner().invoke(main, [*map(str, arguments), "--cell", str(cell.folder)])
     assert ran.exit_code == 0, (ran.output, ran.exception)
     return " ".join(ran.output.split())
 
@@ -96,12 +96,12 @@ def test_an_earlier_day_is_restored_and_an_expired_one_leaves_no_photo(cell: Cel
     assert (
         sum(each.stat().st_size for each in list_files_below(tmp_path / "repository" / "data")) < 40 * 10**6
     )
-    assert "deleted: 0" in run(cell, "thin")
+    assert "deleted: 0" in run(cell, "backup", "thin")
     with own_cell("restored") as other:
         (other.media / "later").touch()
         day = f"last {now - timedelta(days=3):%A}"
-        said = run(other, "restore", "--keys", tmp_path / "keys", "--at", day, "--replace", "--yes")
-        assert "sends real messages" in said
+        said = run(other, "restore", "--keys", tmp_path / "keys", "--at", day, "--replace", "--yes", "--live")
+        assert "This is the live cell" in said
         assert (other.media / "photo").read_bytes() == b"then"
         assert not (other.media / "later").exists()
         assert settings.load_saved(other) == {"QIAOTOU_MEDIA_DAYS": "365"}
@@ -124,17 +124,18 @@ def test_a_full_target_is_no_success_and_recovers(cell: Cell, tmp_path: Path) ->
         pruned.append("prune" in arguments)
         return call(self, *arguments, **options)
 
-    before = backup_schedule.get_record_file(cell).read_text()
+    back_up(cell, QUIET)
+    before = cell.backup_record.read_text()
     cell.secret("made since")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Repository, "_call", on_a_full_disk)
         with pytest.raises(OperatorError, match="seems to be full"):
             back_up(cell, QUIET)
     assert any(pruned)
-    assert backup_schedule.get_record_file(cell).read_text() == before
+    assert cell.backup_record.read_text() == before
     assert "made since" in keys.read(tmp_path / "keys" / target.KEYS).secrets
     back_up(cell, QUIET)
-    assert backup_schedule.get_record_file(cell).read_text() != before
+    assert cell.backup_record.read_text() != before
 
 
 def test_a_check_ignores_the_live_servers_and_finds_a_missing_photo(
@@ -156,8 +157,8 @@ def test_only_the_copy_that_took_over_writes(cell: Cell, tmp_path: Path) -> None
     set_up(other, places_in(tmp_path), take_over=True)
     with pytest.raises(OperatorError, match="has taken over"):
         back_up(cell, QUIET)
-    run(cell, "stop")
-    assert not backup_schedule.get_record_file(cell).exists()
+    run(cell, "backup", "stop")
+    assert not cell.backup_record.exists()
 
 
 def test_keys_are_not_written_to_an_empty_mount_point(cell: Cell, tmp_path: Path) -> None:
@@ -180,8 +181,8 @@ def test_a_trial_copy_has_the_data_but_neither_channels_nor_ports(
     monkeypatch.setenv("DATABASE_URL", f"postgresql:///none?host={cell.run}")
     with own_cell("trial") as copy:
         for again in ((), ("--replace", "--yes")):
-            said = run(copy, "restore", "--trial", "--keys", tmp_path / "keys", *again)
-            assert ("It sends nothing" in said, "--take-over" in said) == (True, False)
+            said = run(copy, "restore", "--keys", tmp_path / "keys", *again)
+            assert ("it sends nothing" in said, "--take-over" in said) == (True, False)
             assert (copy.is_trial, (copy.media / "photo").read_bytes()) == (True, b"then")
             assert settings.load_saved(copy) == {"QIAOTOU_MEDIA_DAYS": "400"}
             assert "mail.invalid" not in str(copy.secrets())

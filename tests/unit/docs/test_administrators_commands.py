@@ -48,8 +48,8 @@ RUN_BY = {
     "status": "tests/fresh/test_somebody_without_rights.py",
     "upgrade": "tests/fresh/test_upgrade_in_place.py",
     "restore": RECOVERY,
-    **{f"offsite {name}": OFFSITE for name in ("setup", "check", "list", "restore")},
-    "offsite backup": "tests/integration/ops/test_offsite.py",
+    **{f"backup {name}": OFFSITE for name in ("setup", "check", "list")},
+    **{f"backup {name}": "tests/integration/ops/test_offsite.py" for name in ("thin", "stop")},
     **{f"account {name}": ACCOUNTS for name in ("list", "invite", "reset-password", "close")},
     **{f"reference {name}": REFERENCE for name in ("export", "import", "hours", "changes")},
     **{f"department {name}": DEPARTMENTS for name in ("list", "add", "rotate", "remove")},
@@ -78,7 +78,8 @@ def parsed(arguments: list[str]) -> str:
         assert found is not None
         words.append(str(name))
         command = found
-        if not isinstance(command, click.Group):
+        is_last = not arguments or arguments[0].startswith("-")
+        if isinstance(command, click.Group) and command.invoke_without_command and is_last:
             break
     command.make_context(words[-1], arguments, parent=context)
     return " ".join(words)

@@ -2,7 +2,6 @@
 
 import os
 import subprocess
-from configparser import ConfigParser
 from hashlib import sha256
 from pathlib import Path
 from unittest.mock import Mock
@@ -32,14 +31,14 @@ def test_another_user_is_refused_in_one_line_and_leaves_no_file(
     assert list(tmp_path.rglob("*")) == [tmp_path / "run"]
 
 
-def test_root_may_still_look_at_the_cell_of_another_user_and_back_it_up(monkeypatch, tmp_path):
+def test_root_may_still_look_at_the_cell_of_another_user(monkeypatch, tmp_path):
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     monkeypatch.setattr(owner, "_find_owner", lambda _folder: 987)
 
     def is_refused(command):
         return "sudo -u" in CliRunner().invoke(main, [*command.split(), "--cell", str(tmp_path)]).output
 
-    assert not any(map(is_refused, ("status", f"backup {tmp_path}/out --keys {tmp_path}/keys")))
+    assert not any(map(is_refused, ("status", "doctor")))
     assert all(map(is_refused, ("up", "backup")))
 
 
@@ -80,17 +79,6 @@ def test_only_the_service_guards_and_stops_a_cell_that_was_already_running(
     ran = CliRunner().invoke(main, ["up", "--empty", "--cell", str(tmp_path)])
     assert (ran.exit_code, supervisor.shut_down.call_count) == (0, stops)
     assert systemd.find_unit(tmp_path) == ("east" if unit else None)
-
-
-def test_both_units_have_the_same_sandbox() -> None:
-    sandboxes = []
-    for name in ("qiaotou", "qiaotou-backup"):
-        unit = ConfigParser(interpolation=None)
-        unit.read(REPOSITORY / "deploy" / "systemd" / f"{name}.service")
-        options = list(unit["Service"].items())
-        sandboxes.append(dict(options[options.index(("protectsystem", "full")) :]))
-    assert sandboxes[0] == sandboxes[1]
-    assert sandboxes[0]["nonewprivileges"] == "yes"
 
 
 @pytest.mark.parametrize("command", ["up", "doctor"])

@@ -2,7 +2,6 @@ import json
 import re
 import shutil
 import subprocess
-from datetime import datetime
 from pathlib import Path
 
 import pytest
@@ -12,7 +11,6 @@ from gateway.operations.routes import RUNBOOK
 from gateway.operations.rules import RULES
 from gateway.web_client import DIST
 from ops.cell import REPOSITORY, SERVICES, Cell
-from ops.commands import nightly
 from ops.container import prepare
 from ops.errors import OperatorError
 from ops.process_counts import get_kind, list_names, read_counts
@@ -191,25 +189,6 @@ def test_the_image_has_the_programs_of_the_database_and_no_rights() -> None:
     assert f"FROM ${{QIAOTOU_IMAGE_MIRROR}}/library/python:{python}-slim-bookworm AS python" in lines
     assert "USER qiaotou" in lines
     assert [name for name, each in COMPOSE["services"].items() if "user" in each] == ["restore"]
-
-
-@pytest.mark.parametrize(
-    ("last", "now", "due"),
-    [
-        (None, "2026-03-02T12:00+08:00", True),
-        ("", "2026-03-02T12:00+08:00", True),
-        ("2026-03-01T02:00:05+08:00", "2026-03-02T01:59+08:00", False),
-        ("2026-03-01T02:00:05+08:00", "2026-03-01T18:00+00:00", True),
-        ("2026-03-01T23:00:00+08:00", "2026-03-02T09:00+08:00", True),
-        ("2026-03-01T18:00:05+00:00", "2026-03-02T23:00+08:00", False),
-    ],
-)
-def test_a_backup_is_due_once_after_two_at_night(
-    last: str | None, now: str, due: object, tmp_path: Path
-) -> None:
-    if last is not None:
-        (tmp_path / "record").write_text(last)
-    assert nightly.is_due(tmp_path / "record", datetime.fromisoformat(now)) is due
 
 
 def test_a_cell_whose_restore_was_broken_off_is_not_prepared(tmp_path: Path) -> None:

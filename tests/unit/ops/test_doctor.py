@@ -1,7 +1,6 @@
 """What `./qiaotou doctor` says of the disk, and that it has the alerts of the operations page."""
 
 import shutil
-from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -11,6 +10,8 @@ from click.testing import CliRunner
 from gateway.operations.words import ALERTS
 from ops import cli
 from ops.admin import doctor
+from ops.backup import target
+from ops.backup.target import Target
 from ops.cell import Cell
 
 GIB = 2**30
@@ -42,15 +43,29 @@ def test_the_disk_is_that_of_the_cell_and_of_its_servers_data(
 
 
 @pytest.mark.parametrize("command", ["doctor", "status"])
-def test_an_old_backup_is_named_in_the_words_of_the_page_in_both_languages(
+def test_a_missing_backup_is_named_in_the_words_of_the_page_in_both_languages(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, command: str
 ) -> None:
     """Also on a machine without RabbitMQ."""
     monkeypatch.setattr("ops.servers.rabbitmq.find_server_script", lambda: None)
     cell = Cell(tmp_path / "cell")
-    cell.backup_record.write_text((datetime.now(UTC) - timedelta(days=3)).isoformat())
+    cell.save_mode("production")
     said = CliRunner().invoke(cli.main, [command, "--cell", str(cell.folder)]).output
-    words = ALERTS["BackupOld"]
-    for text in (words.title.zh, words.title.en, words.advice.zh, words.advice.en, "3天", "3 days"):
+    words = ALERTS["NoOffsiteBackup"]
+    for text in (words.title.zh, words.title.en, words.advice.zh, words.advice.en):
         assert text in said
     assert "docs/runbook/backup-old.zh-CN.md" in said
+
+
+def test_one_failed_backup_is_shown_at_once_with_its_reason(tmp_path: Path) -> None:
+    cell = Cell(tmp_path / "cell")
+
+    def list_failures() -> list[str]:
+        found = doctor.examine(cell).findings
+        return [each.text for each in found if each.verdict == doctor.BAD and "has failed" in each.text]
+
+    target.save(cell, Target(keys=str(tmp_path / "not mounted")))
+    assert list_failures() == []
+    assert CliRunner().invoke(cli.main, ["backup", "--cell", str(cell.folder)]).exit_code == 1
+    [failure] = list_failures()
+    assert "not mounted cannot be used" in failure

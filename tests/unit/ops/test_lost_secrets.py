@@ -85,6 +85,6 @@ def test_a_copy_from_before_a_new_key_is_refused(cell: Cell, copy: Path) -> None
 
 def test_an_empty_cell_has_no_secrets_to_copy_or_to_put_back(tmp_path: Path, copy: Path) -> None:
     empty = Cell(tmp_path / "empty")
-    assert "is empty. Name the backup, too" in run(empty, "restore", "--keys", str(copy), expect=1)
+    assert "is empty. To restore a backup" in run(empty, "restore", "--keys", str(copy), expect=1)
     assert "has no secrets yet" in run(empty, "backup", "--keys", str(tmp_path / "none"), expect=1)
     assert not (tmp_path / "none").exists()

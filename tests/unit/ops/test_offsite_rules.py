@@ -1,4 +1,4 @@
-"""Which off-site backups are kept and meant, when one is due, and which places are refused."""
+"""Which backups are kept and meant, when one is due, and which places are refused."""
 
 import shutil
 from datetime import datetime, timedelta
@@ -16,7 +16,7 @@ from ops.backup.snapshots import Snapshot, find_snapshot, select_expired
 from ops.backup.target import Target
 from ops.cell import Cell
 from ops.cli import main
-from ops.commands import offsite
+from ops.commands import backup
 from ops.errors import OperatorError
 from ops.recovery import keys
 from ops.runtime import period_keys
@@ -138,9 +138,9 @@ def test_a_take_over_finds_the_buckets_key_and_options_with_the_keys(
 
 
 def test_a_list_before_the_setup_says_that_there_are_no_backups(tmp_path: Path) -> None:
-    said = CliRunner().invoke(main, ["offsite", "list", "--cell", str(Cell(tmp_path).folder)]).output
-    assert "not set up" in said
-    assert "--keys PLACE" in said
+    said = CliRunner().invoke(main, ["backup", "list", "--cell", str(Cell(tmp_path).folder)]).output
+    assert "has made no backups" in said
+    assert "--keys" in said
 
 
 @pytest.mark.parametrize(
@@ -150,8 +150,8 @@ def test_a_list_before_the_setup_says_that_there_are_no_backups(tmp_path: Path) 
 def test_the_command_to_write_down_names_the_ssh_key(
     capsys: pytest.CaptureFixture[str], saved: str, given: Path | None, option: str
 ) -> None:
-    offsite._show_recovery_command(Target(keys="/keys", ssh_key=saved), given, Display())
+    backup._show_recovery_command(Target(keys="/keys", ssh_key=saved), given, Display())
     said = capsys.readouterr().out
-    assert f"restore --keys /keys{option}\n" in said
+    assert f"restore --live --keys /keys{option}\n" in said
     assert "Write this down away from the machine" in said
     assert "抄下" in said

@@ -105,7 +105,7 @@ def test_a_rabbitmq_on_the_path_is_started_by_its_own_script_and_not_by_a_wrappe
     assert rabbitmq_programs.find_server_script() == scripts / "rabbitmq-server"
 
 
-def test_a_nightly_backup_finds_the_rabbitmq_and_the_erlang_that_the_start_found(
+def test_a_later_command_finds_the_rabbitmq_and_the_erlang_that_the_start_found(
     cell: Cell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     scripts, erlang = tmp_path / "sbin", tmp_path / "erlang"

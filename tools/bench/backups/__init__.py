@@ -1,1 +1,1 @@
-"""The benchmark of off-site backups."""
+"""The benchmark of backups."""

@@ -17,14 +17,12 @@ from cryptography.exceptions import InvalidTag
 from chassis.crypto.vote_keys import VoteKeys
 from chassis.data.engine import Database
 from contracts.governance.events import VoteVoided
-from gateway.media.storage import list_files_below
-from ops.backup import target, upload
+from ops.backup import cluster, target, upload
 from ops.backup.setup import set_up
 from ops.backup.target import BALLOTS, VOTE_KEYS, Target
 from ops.cell import DATABASES, Cell
 from ops.cli import main
 from ops.errors import OperatorError
-from ops.recovery import cluster
 from ops.runtime import period_keys
 from ops.servers import debian
 from ops.servers.postgres import PostgresServer
@@ -32,6 +30,7 @@ from ops.servers.servers import Servers
 from services.governance.vote.sealing import unseal
 from tests.integration.ops.recovery.test_recovery import QUIET, databases_of
 from tests.support import voting
+from tests.support.backups import write_archives
 from tests.support.cells import own_cell
 from tests.support.messages import rows
 from tests.support.patience import patient_database
@@ -49,9 +48,9 @@ EARLY = 7
 class History(NamedTuple):
     """What was taken from a cell `during` a vote, and `after` its count.
 
-    `folder` has the key place `keys`, its copy `keys-then` from during the vote, and the full copies `single`
-    and `series/*` from then, with their keys in `single-keys` and `series-keys-then`. `holders` says whether
-    the cell and the key place had the vote's key at each moment.
+    `folder` has the key place `keys`, its copy `keys-then` from during the vote, and the archives `single`
+    from then, with their keys in `single-keys`. `holders` says whether the cell and the key place had the
+    vote's key at each moment.
     """
 
     cell: Cell
@@ -137,15 +136,10 @@ def history(tmp_path_factory: pytest.TempPathFactory) -> Iterator[History]:
             upload.back_up(cell, QUIET)
             note("backup after the cell has lost the key")
             during = take_copies(cell)
-            said["check"] = run(cell, "offsite", "check")
-            for name in ("single-keys", "series-keys"):
-                (folder / name).mkdir()
-            said["single"] = run(
-                cell, "backup", folder / "single", "--keys", folder / "single-keys/keys.json"
-            )
-            series = ("backup", "--into", folder / "series", "--keys", folder / "series-keys/keys.json")
-            said["series"] = run(cell, *series)
-            for name in ("keys", "series-keys", "repository"):
+            said["check"] = run(cell, "backup", "check")
+            (folder / "single-keys").mkdir()
+            write_archives(cell, folder / "single", folder / "single-keys/keys.json")
+            for name in ("keys", "repository"):
                 shutil.copytree(folder / name, folder / f"{name}-then")
 
             cast(database, range(EARLY, len(CAST)))
@@ -160,7 +154,6 @@ def history(tmp_path_factory: pytest.TempPathFactory) -> Iterator[History]:
             note("failed backup")
             upload.back_up(cell, QUIET)
             note("backup of the count")
-            run(cell, "backup", folder / "later", "--keys", folder / "series-keys/keys.json")
             yield History(cell, folder, key, sealed, during, take_copies(cell), holders, said)
 
 
@@ -181,9 +174,9 @@ def has_key(content: bytes, key: bytes) -> bool:
 def test_the_keys_from_after_the_count_open_no_ballot(history: History) -> None:
     ballots = {unseal(each, VOTE, history.key).id for each in history.sealed}
     assert ballots == {each.ballot_id for each in CAST[:EARLY]}
-    for name in ("keys-then", "series-keys-then"):
-        assert has_key(read_files(history.folder / name), history.key)
-    places = [history.folder / name for name in ("keys", "series-keys", "single-keys", "single", "series")]
+    assert has_key(read_files(history.folder / "keys-then"), history.key)
+    assert stat.S_IMODE((history.folder / "keys-then" / VOTE_KEYS).stat().st_mode) == 0o600
+    places = [history.folder / name for name in ("keys", "single-keys", "single")]
     assert [each for each in (*places, history.cell.folder) if has_key(read_files(each), history.key)] == []
     for secret in history.cell.secrets().values():
         with pytest.raises(InvalidTag):
@@ -203,13 +196,6 @@ def test_a_key_lasts_until_a_backup_holds_the_count(history: History) -> None:
     assert f"secret votes: {EARLY}." in history.said["check"]
 
 
-def test_a_single_copy_exports_no_key_and_says_so(history: History) -> None:
-    assert [each.name for each in list_files_below(history.folder / "single-keys")] == ["keys.json"]
-    assert "makes the secret votes void" in history.said["single"]
-    assert "void" not in history.said["series"]
-    assert stat.S_IMODE((history.folder / "series-keys-then" / VOTE_KEYS).stat().st_mode) == 0o600
-
-
 @contextmanager
 def restored(*arguments: object, held: bytes | None = None) -> Iterator[tuple[Database, str, list[UUID]]]:
     """Yield governance's database after a restore, what the command said, and the votes that have a key."""
@@ -222,18 +208,19 @@ def restored(*arguments: object, held: bytes | None = None) -> Iterator[tuple[Da
 
 
 def list_arguments(folder: Path, how: str) -> tuple[object, ...]:
-    offsite = ("offsite", "restore", "--repository", folder / "repository-then", "--keys")
+    # A live cell takes the key place over, so each gets its own.
+    keys = shutil.copytree(folder / ("keys" if how == "after the count" else "keys-then"), folder / how)
+    offsite = ("restore", "--repository", folder / "repository-then", "--keys", keys)
     single = ("restore", folder / "single", "--keys", folder / "single-keys/keys.json")
     return {
-        "new machine": (*offsite, folder / "keys-then"),
-        "after the count": (*offsite, folder / "keys"),
-        "trial": (*offsite, folder / "keys-then", "--trial"),
-        "series": ("restore", min(folder.glob("series/*")), "--keys", folder / "series-keys-then/keys.json"),
-        "same machine": (*single, "--replace", "--yes"),
+        "new machine": (*offsite, "--live"),
+        "after the count": (*offsite, "--live"),
+        "trial": offsite,
+        "same machine": (*single, "--live", "--replace", "--yes"),
     }[how]
 
 
-@pytest.mark.parametrize("how", ["new machine", "series", "same machine"])
+@pytest.mark.parametrize("how", ["new machine", "same machine"])
 def test_with_its_key_the_vote_goes_on_and_is_counted_whole(history: History, how: str) -> None:
     held = history.key if how == "same machine" else None
     with restored(*list_arguments(history.folder, how), held=held) as (database, said, _):

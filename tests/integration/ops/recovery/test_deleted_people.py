@@ -20,7 +20,6 @@ from contracts.vocabulary import Role
 from ops.cell import DATABASES, Cell
 from ops.cli import main
 from ops.recovery import keys, nameless
-from ops.recovery.backup import Backup
 from ops.recovery.restore import Restore
 from ops.runtime.display import Display
 from ops.runtime.processes import build_person_key_variables
@@ -32,6 +31,7 @@ from services.registry.residents.people.settings import get_person_settings
 from services.registry.service import COMMANDS
 from tests.integration.ops.recovery.test_recovery import databases_of, tell
 from tests.integration.ops.recovery.test_recovery import rows as rows_of
+from tests.support.backups import write_backup
 from tests.support.messages import a_command, rows
 from tests.support.patience import patient_database
 from tests.support.places import seed_with_places
@@ -94,7 +94,7 @@ def test_no_backup_can_name_a_deleted_person_for_long(
             seed_with_places(registry)
             COMMANDS.process(registry, [a_command(asked, CLERK)])
             assert (reseal(registry), holders(registry)) == (0, [asked.person_id])
-            Backup(cell, QUIET).make(out, copy)
+            write_backup(cell, out, copy)
 
             with registry.writing(Context.for_system()) as uow:
                 delete_person(uow, asked.person_id, at=uow.now)
@@ -143,11 +143,13 @@ def test_a_backup_whose_key_is_gone_brings_people_back_nameless(cells: tuple[Cel
             tell(servers, "a case", range(1, 4))
             places = rows(registry, "SELECT count(*) FROM place")
             assert reseal(registry) == 0
-            Backup(cell, QUIET).make(out, copy)
+            write_backup(cell, out, copy)
             let_pass(registry, UNREADABLE_AFTER)
             keys.write(keys.collect_from_cell(cell), copy)
 
-    ran = CliRunner().invoke(main, ["restore", "--cell", str(other.folder), str(out), "--keys", str(copy)])
+    ran = CliRunner().invoke(
+        main, ["restore", "--cell", str(other.folder), str(out), "--keys", str(copy), "--live"]
+    )
     # The resident and the caller.
     assert "was destroyed: 2." in " ".join(ran.output.split()), ran.output
     with databases_of(other) as theirs, registry_of(other, theirs) as restored:

@@ -14,7 +14,6 @@ import msgspec
 import psycopg
 import pytest
 from click.testing import CliRunner
-from ops.recovery.backup import Backup, verify
 
 from chassis.context import Context
 from contracts import envelope
@@ -36,6 +35,7 @@ from ops.runtime.startup import check_restore_complete, get_restore_marker
 from ops.runtime.supervision import Supervisor
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers, load_saved_servers
+from tests.support.backups import write_archives, write_backup
 from tests.support.patience import patient_database
 from tests.support.servers import remove, temporary_cell
 
@@ -130,7 +130,7 @@ FOLLOWERS = tuple(service for service in STREAMS if is_subscribed(service, Told.
 
 @pytest.fixture(scope="module")
 def made() -> Iterator[Made]:
-    """A cell that was backed up while some of what it had sent was on its broker's queues."""
+    """A cell that was backed up, in the format of earlier releases, while messages were queued."""
     folder, cell = temporary_cell("before")
     with databases_of(cell) as servers:
         servers.databases.create()
@@ -158,7 +158,7 @@ def made() -> Iterator[Made]:
         cell.secret("sealing key 1")
         cell.secret("signing key")
         out, kept = folder / "out", folder / "keys.json"
-        Backup(cell, QUIET).make(out, kept)
+        write_archives(cell, out, kept)
         yield Made(cell, out, kept)
     remove(folder)
 
@@ -283,27 +283,6 @@ def test_the_data_hold_no_secret_and_the_keys_are_for_their_owner_alone(made: Ma
         assert derived.encode() not in written
         assert bytes.fromhex(derived) not in written
     assert stat.S_IMODE(made.keys.stat().st_mode) == 0o600
-    assert stat.S_IMODE(made.out.stat().st_mode) == 0o700
-
-
-def test_a_backup_that_is_whole_says_so(made: Made) -> None:
-    found = verify(made.out, keys_file=made.keys)
-    assert found.began_at <= found.ended_at
-    assert {path.name for path in made.out.parent.iterdir() if path.name.startswith(".")} == set()
-
-
-def test_a_backup_overwrites_neither_a_backup_nor_keys(made: Made, tmp_path: Path) -> None:
-    with pytest.raises(OperatorError, match="exists already"):
-        Backup(made.cell, QUIET).make(made.out, tmp_path / "keys")
-    other = tmp_path / "other"
-    other.write_bytes(msgspec.json.encode(msgspec.structs.replace(keys.read(made.keys), secrets={})))
-    before = other.read_bytes()
-    with pytest.raises(OperatorError, match="other keys"):
-        Backup(made.cell, QUIET).make(tmp_path / "again", other)
-    assert (other.read_bytes(), (tmp_path / "again").exists()) == (before, False)
-    assert list(tmp_path.glob(".again*")) == []
-    Backup(made.cell, QUIET).make(tmp_path / "again", made.keys)
-    verify(tmp_path / "again", keys_file=made.keys)
 
 
 def test_one_file_of_keys_serves_the_backups_before_and_after_a_new_token(
@@ -313,25 +292,11 @@ def test_one_file_of_keys_serves_the_backups_before_and_after_a_new_token(
     before, after = settings.read_text(), "export QIAOTOU_TOKEN=rotated\n"
     settings.write_text(after)
     try:
-        Backup(made.cell, QUIET).make(tmp_path / "later", file)
+        write_backup(made.cell, tmp_path / "later", file)
     finally:
         settings.write_text(before)
     found = [check_backup(elsewhere, each, file)[1] for each in (made.out, tmp_path / "later")]
     assert [each.departments["CGJ"] for each in found] == [before, after]
-
-
-def test_keys_that_cannot_be_written_are_refused_before_anything_is_copied(
-    made: Made, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """Seen failing: with the keys looked at where they are written, at the end."""
-    monkeypatch.setattr(Backup, "_copy_cluster", lambda *_: pytest.fail("it was copied"))
-    other = tmp_path / "other"
-    other.write_bytes(msgspec.json.encode(msgspec.structs.replace(keys.read(made.keys), secrets={})))
-    with pytest.raises(OperatorError, match="other keys"):
-        Backup(made.cell, QUIET).make(tmp_path / "out", other)
-    with pytest.raises(OperatorError, match="no write access"):
-        Backup(made.cell, QUIET).make(tmp_path / "out", tmp_path / "nowhere" / "keys")
-    assert list(tmp_path.iterdir()) == [other]
 
 
 def test_a_cell_that_holds_something_is_not_restored_into(made: Made, elsewhere: Cell) -> None:
@@ -344,7 +309,7 @@ def test_a_cell_that_holds_something_is_not_restored_into(made: Made, elsewhere:
 
 def test_what_a_cell_holds_is_thrown_away_where_that_is_meant_alone(made: Made, elsewhere: Cell) -> None:
     elsewhere.secret("anything")
-    asked = ["--cell", str(elsewhere.folder), str(made.out), "--keys", str(made.keys), "--replace"]
+    asked = ["--cell", str(elsewhere.folder), str(made.out), "--keys", str(made.keys), "--replace", "--live"]
     declined = CliRunner().invoke(restore, asked, input="n\n")
     assert declined.exit_code == 1
     assert re.search(r"backup of \d{4}-\d\d-\d\d \d\d:\d\d .* Continue", declined.output)
@@ -380,7 +345,7 @@ def test_after_a_database_of_ones_own_was_restored_the_rest_is_done(
     query = "SELECT max(epoch) FROM source_epoch"
     ((before,),) = rows(servers, "dispatch", query)
     monkeypatch.setenv("DATABASE_URL", servers.postgres.url if servers.postgres else "")
-    ran = CliRunner().invoke(restore, ["--cell", str(cell.folder), "--after-database"])
+    ran = CliRunner().invoke(restore, ["--cell", str(cell.folder), "--after-database", "--live"])
     assert ran.exit_code == 0, ran.output
     ((after,),) = rows(servers, "dispatch", query)
     assert after > before
@@ -393,7 +358,7 @@ def test_a_cell_without_its_name_is_not_restored_as_an_empty_district(other, mon
     cell, servers, _ = other
     (cell.folder / "cell.json").unlink()
     monkeypatch.setenv("DATABASE_URL", servers.postgres.url)
-    ran = CliRunner().invoke(restore, ["--cell", str(cell.folder), "--after-database"])
+    ran = CliRunner().invoke(restore, ["--cell", str(cell.folder), "--after-database", "--live"])
     assert "put back cell.json" in str(ran.exception)
 
 
@@ -402,7 +367,7 @@ def test_what_is_broken_off_after_ones_own_database_was_restored_is_not_started(
 ) -> None:
     """Seen failing: without the mark: up starts a cell whose services say what nobody is told."""
     cell, servers, _ = other
-    asked = ["--cell", str(cell.folder), "--after-database"]
+    asked = ["--cell", str(cell.folder), "--after-database", "--live"]
     monkeypatch.setenv("DATABASE_URL", "postgresql://nobody@127.0.0.1:1/postgres")
     assert CliRunner().invoke(restore, asked).exit_code == 1
     with pytest.raises(OperatorError, match="--after-database"):
@@ -416,9 +381,11 @@ def test_the_rest_is_not_done_for_a_cell_that_runs_or_has_its_own_database(
     elsewhere: Cell, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Seen failing: with the servers remembered first: a running cell's commands go to others."""
-    asked = ["--cell", str(elsewhere.folder), "--after-database"]
+    asked = ["--cell", str(elsewhere.folder), "--after-database", "--live"]
     known = elsewhere.run / "servers.json"
     known.write_text('{"AMQP_URI": "amqp://somewhere"}')
+    with pytest.raises(OperatorError, match="add --live"):
+        CliRunner().invoke(restore, asked[:-1], catch_exceptions=False)
     with pytest.raises(OperatorError, match="is not set"):
         CliRunner().invoke(restore, asked, catch_exceptions=False)
     monkeypatch.setenv("DATABASE_URL", "postgresql://somebody@somewhere/postgres")
@@ -499,7 +466,7 @@ def forge(out: Path, known: Manifest, seal: str, changed: dict[str, Any]) -> Non
 
 def kept(cell: Cell, out: Path, keys_file: Path, match: str) -> None:
     """Ask for the cell to be replaced; it is refused, and the cell is what it was."""
-    asked = ["--cell", str(cell.folder), str(out), "--keys", str(keys_file), "--replace", "--yes"]
+    asked = ["--cell", str(cell.folder), str(out), "--keys", str(keys_file), "--replace", "--yes", "--live"]
     before = cell.secrets()
     with pytest.raises(OperatorError, match=match):
         CliRunner().invoke(restore, asked, catch_exceptions=False)

@@ -13,13 +13,13 @@ import pytest
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.recovery import keys, manifest
-from ops.recovery.backup import Backup
 from ops.runtime.startup import Startup
 from ops.servers.postgres import PostgresServer
 from ops.servers.servers import Servers
 from services.governance.vote.ballot_box import list_secret_ballots
 from tests.integration.ops.recovery.test_backups_during_votes import CAST, TRACES, governance_of, restored
 from tests.integration.ops.recovery.test_recovery import QUIET, databases_of
+from tests.support.backups import write_archives
 from tests.support.cells import own_cell
 from tests.support.messages import rows
 from tests.support.traces import any_in, read_files
@@ -73,7 +73,7 @@ def released(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Released]:
             with servers.databases.connect(servers.databases.name("governance")) as connection:
                 ((vote_id,),) = connection.execute(_MAKE_SECRET).fetchall()
                 connection.execute(_TAKE_PART, (vote_id, len(CAST)))
-                Backup(cell, QUIET).make(folder / "out", folder / "keys.json")
+                write_archives(cell, folder / "out", folder / "keys.json")
                 set_ballots_apart(folder / "out", folder / "keys.json", vote_id)
                 connection.execute("UPDATE vote SET state = 'open' WHERE id = %s", (vote_id,))
                 for ballot_id, choice, nonce in BALLOTS:
@@ -92,7 +92,7 @@ def test_an_upgrade_seals_a_running_vote_and_leaves_no_clear_ballot(
         assert any_in(read_files(data / "base"), TRACES)
         assert any_in(read_files(data / "pg_wal"), TRACES)
         with pytest.raises(OperatorError, match="not sealed yet"):
-            Backup(cell, QUIET).make(tmp_path / "out", tmp_path / "keys")
+            write_archives(cell, tmp_path / "out", tmp_path / "keys")
         Startup(cell, QUIET, mode=cell.mode).prepare_databases(Servers(cell))
         assert not any_in(read_files(data, cell.logs), TRACES)
         with governance_of(cell) as database, database.reading() as connection:
@@ -101,7 +101,7 @@ def test_an_upgrade_seals_a_running_vote_and_leaves_no_clear_ballot(
 
 
 def test_a_backup_with_its_file_of_ballots_is_restored_with_them_sealed(released: Released) -> None:
-    with restored("restore", released.out, "--keys", released.keys_file) as (database, said, held):
+    with restored("restore", "--live", released.out, "--keys", released.keys_file) as (database, said, held):
         with database.reading() as connection:
             found = [each.ballot for each in list_secret_ballots(connection, released.vote_id)]
         assert rows(database, "SELECT count(*) FROM ballot_box") == [(len(CAST),)]
@@ -115,5 +115,5 @@ def test_a_changed_file_of_ballots_is_not_used_and_the_vote_is_void(
     keys_file = released.keys_file.copy_into(tmp_path)
     changed = Path(f"{released.keys_file}.ballots").read_bytes().replace(b'"no"', b'"yes"', 1)
     Path(f"{keys_file}.ballots").write_bytes(changed)
-    with restored("restore", released.out, "--keys", keys_file) as (_, said, _):
+    with restored("restore", "--live", released.out, "--keys", keys_file) as (_, said, _):
         assert f"The secret vote {released.vote_id} of c02 is void" in said

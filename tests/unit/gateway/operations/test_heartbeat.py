@@ -77,4 +77,4 @@ def test_a_trial_copy_contacts_nobody_and_misses_no_backup(
         outside.settimeout(0.5)
         with pytest.raises(TimeoutError):
             outside.accept()
-    assert "BackupOld" not in [each.alert for each in state.problems]
+    assert not [each.alert for each in state.problems if "Backup" in each.alert]

@@ -40,7 +40,7 @@ class Cell:
             self._scrape,
             rules=(*read_rules(), *read_rules(OWN_RULES)),
             free_bytes=lambda: self.free_bytes,
-            upkeep=Upkeep("", expected=True, hangs=hangs),
+            upkeep=Upkeep("", expected=False, hangs=hangs),
             public=PublicAddress(),
             further=lambda: self.further,
             vhost="ours",

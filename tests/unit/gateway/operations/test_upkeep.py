@@ -3,33 +3,56 @@
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+import pytest
+
 from gateway import backup_records
 from gateway.operations import rules
+from gateway.operations.observer import create_observer
 from gateway.operations.upkeep import BACKUP, Upkeep
+from gateway.settings import GatewaySettings
 from ops.cell import Cell
 from ops.runtime.startup import delete_data
 
 DAY = timedelta(days=1)
 
 
-def test_an_old_backup_is_known_by_its_record(tmp_path: Path) -> None:
-    record, now = tmp_path / "last-backup", datetime.now(UTC)
-    upkeep = Upkeep(str(record), expected=False)
-    assert upkeep.look(now) == []
-    record.write_text((now - 3 * DAY).isoformat())
-    [age] = upkeep.look(now)
-    assert (age.name, age.value) == (BACKUP, 3 * DAY.total_seconds())
+def measure_age(upkeep: Upkeep, now: datetime) -> timedelta:
+    [age] = [each.value for each in upkeep.look(now) if each.name == BACKUP]
+    return timedelta(seconds=age)
 
 
-def test_failing_offsite_backups_alert_within_the_hour_despite_a_local_copy(tmp_path: Path) -> None:
+def test_failing_backups_alert_within_the_hour(tmp_path: Path) -> None:
     checks = rules.read_rules(Path(rules.__file__).with_name("checks.yml"))
     [rule] = [each for each in checks if each.name == "BackupFailing"]
-    upkeep, sent = Upkeep(str(tmp_path / "last-backup"), expected=True), datetime.now(UTC)
-    later = sent + timedelta(minutes=55) - rule.after
-    (tmp_path / "last-backup").write_text(later.isoformat())
-    (tmp_path / backup_records.OFFSITE).write_text(sent.isoformat())
-    assert not rule.beyond(upkeep.look(sent + timedelta(minutes=30)), lambda *_: 0)
-    assert rule.beyond(upkeep.look(later), lambda *_: 0)
+    upkeep, made = Upkeep(str(tmp_path / "last-backup"), expected=True), datetime.now(UTC)
+    (tmp_path / "last-backup").write_text(made.isoformat())
+    assert not rule.beyond(upkeep.look(made + timedelta(minutes=30)), lambda *_: 0)
+    assert rule.beyond(upkeep.look(made + timedelta(minutes=55) - rule.after), lambda *_: 0)
+
+
+@pytest.mark.parametrize(
+    ("mode", "records", "external", "is_raised"),
+    [
+        ("production", ["last-backup"], "", True),
+        ("production", ["last-backup"], "pgBackRest", True),
+        ("production", ["last-backup", backup_records.OFFSITE], "", False),
+        ("production", [], "", True),
+        ("production", [], "pgBackRest", False),
+        ("demo", ["last-backup"], "", False),
+    ],
+    ids=["own disk", "own disk, excused", "other disk", "own PostgreSQL", "own PostgreSQL, said how", "demo"],
+)
+def test_an_alert_stands_until_a_backup_survives_the_disk(
+    tmp_path: Path, mode: str, records: list[str], external: str, *, is_raised: bool
+) -> None:
+    for name in records:
+        (tmp_path / name).write_text(datetime.now(UTC).isoformat())
+    record = str(tmp_path / records[0]) if records else ""
+    given = GatewaySettings(
+        mode=mode, media_dir=str(tmp_path), backup_record=record, external_backup=external
+    )
+    problems = create_observer(given).look(lambda: datetime.now(UTC)).problems
+    assert ("NoOffsiteBackup" in [each.alert for each in problems]) is is_raised
 
 
 def test_a_cell_without_any_backup_counts_from_its_first_start(tmp_path: Path) -> None:
@@ -37,15 +60,14 @@ def test_a_cell_without_any_backup_counts_from_its_first_start(tmp_path: Path) -
     for days in (0, 3):
         upkeep = Upkeep(str(tmp_path / "none"), expected=True)
         upkeep.record_start(began + days * DAY)
-        assert [each.value for each in upkeep.look(began + days * DAY)] == [days * DAY.total_seconds()]
+        assert measure_age(upkeep, began + days * DAY) == days * DAY
 
 
 def test_a_start_does_not_excuse_an_old_backup_but_a_restore_does(tmp_path: Path) -> None:
     cell, now = Cell(tmp_path / "cell"), datetime.now(UTC)
-    for record in (cell.backup_record, cell.backup_record.with_name(backup_records.OFFSITE)):
-        record.write_text((now - 3 * DAY).isoformat())
+    cell.backup_record.write_text((now - 3 * DAY).isoformat())
     upkeep = Upkeep(str(cell.backup_record), expected=True)
     upkeep.record_start(now)
-    assert [each.value for each in upkeep.look(now)] == [3 * DAY.total_seconds()] * 2
+    assert measure_age(upkeep, now) == 3 * DAY
     delete_data(cell)
-    assert [each.value < 600 for each in upkeep.look(datetime.now(UTC))] == [True, True]
+    assert measure_age(upkeep, datetime.now(UTC)) < timedelta(minutes=10)

@@ -8,12 +8,12 @@ import pytest
 from click.testing import CliRunner, Result
 
 from ops.cli import main
-from ops.commands import recovery
+from ops.commands import restore as recovery
 from ops.errors import OperatorError
 
 
 def restore(folder: Path, answer: str) -> Result:
-    arguments = ["restore", str(folder / "out"), "--keys", str(folder / "keys"), "--replace"]
+    arguments = ["restore", str(folder / "out"), "--keys", str(folder / "keys"), "--replace", "--live"]
     return CliRunner().invoke(main, [*arguments, "--cell", str(folder / "cell")], input=answer)
 
 
@@ -37,10 +37,3 @@ def test_only_a_yes_deletes(
     assert "2027-03-02 14:30（北京时间）" in said
     assert "will be lost. Continue? [y/N]: " in said
     assert ("Deleting." in said) is is_yes
-
-
-def test_the_next_steps_are_in_both_languages(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(recovery, "_restore", lambda *_, **__: None)
-    said = restore(tmp_path, "").output
-    for text in ("sends real messages", "真实的消息", "Start the cell with", "启动系统", "重新停用"):
-        assert text in said

@@ -25,7 +25,7 @@ def copy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cell:
     for name in settings.NAMES:
         monkeypatch.delenv(name, raising=False)
     cell = Cell(tmp_path / "copy")
-    trial.mark(cell)
+    trial.mark(cell, live_command="./qiaotou restore --live --keys /keys")
     return cell
 
 
@@ -79,11 +79,9 @@ def test_neither_the_shell_nor_an_edited_file_gives_a_process_a_way_out(
         "backup setup {0}/repository --keys {0}/keys --take-over",
         "backup",
         "backup thin",
-        "backup {0}/out --keys {0}/keys.json",
-        "backup --into {0}/out --keys {0}/keys.json",
         "backup --keys {0}/keys.json",
         "init --replace --keys {0}/keys.json",
-        "restore {0}/out --keys {0}/keys.json --replace --yes",
+        "restore {0}/out --keys {0}/keys.json --replace --yes --live",
     ],
 )
 def test_a_copy_refuses_what_only_a_live_cell_may_do(copy: Cell, tmp_path: Path, command: str) -> None:
