@@ -64,15 +64,16 @@ def upgrade(cell: Cell, display: Display) -> None:
             if has_migrations:
                 with display.stage("Copying the databases"):
                     database_copies.create(servers.databases)
-            with display.stage("Sending definitions to the broker"):
-                servers.broker.import_definitions()
             startup.prepare_databases(servers)
-            startup.wait_for_broker(servers)
         except (Exception, KeyboardInterrupt) as error:
             outcome = _go_back(cell, servers, commit, version)
             reason = "It was interrupted." if isinstance(error, KeyboardInterrupt) else describe(error)
             raise OperatorError(f"The upgrade has failed. {reason}\n{outcome}") from error
-        # From here on the new code accepts work, which a return to the copy would lose.
+        # There is no way back from here: the old code may lack rights under the new definitions, and a return
+        # to the copy would lose the work that the new code accepts.
+        with display.stage("Sending definitions to the broker"):
+            servers.broker.import_definitions()
+        startup.wait_for_broker(servers)
         changed = supervisor.reconfigure(programs)
         running = {name for name, each in supervisor.processes().items() if each.pid}
         for name in changed - running:
@@ -87,8 +88,10 @@ def upgrade(cell: Cell, display: Display) -> None:
 
 def _check_new_code(servers: Servers, display: Display, *, needs_copy: bool) -> None:
     """Find what can be found while the cell still works. Raises: OperatorError."""
-    with display.stage("Checking the new code and the disk"):
+    with display.stage("Checking the new code, the broker and the disk"):
         run_module((__name__,), {})
+        # Any question shows whether the broker can be administered.
+        servers.broker.has_connections("gateway")
         if needs_copy and servers.postgres is not None:
             database_copies.check_room(servers.databases, servers.postgres.data)
 
