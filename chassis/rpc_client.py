@@ -1,4 +1,4 @@
-"""The RPC client of a threaded process: one connection, direct reply-to, a deadline on every call."""
+"""The RPC client of a threaded process: one connection, one queue of replies, a deadline on every call."""
 
 import os
 import threading
@@ -26,7 +26,6 @@ from contracts.rpc import Command, Query, Request
 
 log = structlog.get_logger()
 
-_REPLY_TO = "amq.rabbitmq.reply-to"
 _READ_S = 1.0
 DEFAULT_TIMEOUT_S = 5.0
 # The timeout of the circuit breaker's trial call, whose caller may already have waited for a thread.
@@ -110,7 +109,7 @@ class _Session:
         self.retired_at: float | None = None
         self.link.channel.events["basic_return"].add(self._on_return)
         try:
-            self.link.consume(_REPLY_TO, self._on_reply, no_ack=True)
+            self.reply_to = self.link.consume_replies(self._on_reply)
         except BaseException:
             self.link.drop()
             raise
@@ -297,7 +296,7 @@ class RpcClient:
                 delivery_mode=TRANSIENT,
                 # The broker drops an expired request, so it is never carried out minutes later.
                 expiration=max(0.001, left),
-                reply_to=_REPLY_TO,
+                reply_to=session.reply_to,
                 correlation_id=correlation_id,
             )
         except LINK_ERRORS as error:

@@ -63,6 +63,11 @@ def name_query_key(service: str, method: str) -> str:
     return f"{service}.{method}"
 
 
+def name_rpc_reply_exchange(caller: str) -> str:
+    """Return the exchange through which services reply to a broker user's requests."""
+    return f"rpc-replies.{caller}"
+
+
 def name_department_queue(code: str) -> str:
     """Return the queue of a department."""
     return f"department.{code}"

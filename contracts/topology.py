@@ -15,6 +15,7 @@ from contracts.naming import (
     name_live_queue,
     name_query_queue,
     name_reply_queue,
+    name_rpc_reply_exchange,
 )
 from contracts.naming import RPC_EXCHANGE as RPC
 from contracts.streams import STREAMS
@@ -48,6 +49,10 @@ ONE_HOST = (1,)
 
 # Services that answer RPC. Each has a queue for commands, which are batched, and one for queries.
 RPC_SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
+# One for each broker user that calls them, so that none can bind a queue to another's replies.
+RPC_REPLY_EXCHANGES = tuple(map(name_rpc_reply_exchange, ("gateway", "live", "operator")))
+# The names that the broker makes up for queues. Nobody can choose one, or give it to an exchange.
+_UNNAMED = r"amq\.gen-.+"
 
 
 def name_department_user(code: str) -> str:
@@ -116,6 +121,7 @@ def list_exchanges() -> list[Exchange]:
         Exchange(REPLIES, "topic"),
         Exchange(DEAD_DEPARTMENTS, "topic"),
         Exchange(RPC, "topic"),
+        *(Exchange(name, "direct") for name in RPC_REPLY_EXCHANGES),
         *(Exchange(name_inbox_exchange(service), "x-consistent-hash", dict(hashed)) for service in STREAMS),
     ]
 
@@ -233,14 +239,15 @@ def build_department_rights(code: str) -> User:
 def list_process_users() -> list[User]:
     """Return the users of the services, the relay, the gateway and the operator.
 
-    Only the operator can declare exchanges and queues.
+    Only the operator can declare exchanges and named queues, or write to the default exchange, which reaches
+    every queue. A caller declares an unnamed queue for its replies, which is exclusive to its connection.
     """
     replies = {"dispatch": r"|dispatch\.replies\.[A-Z]+"}
     services = [
         User(
             service,
             configure="^$",
-            write=r"^amq\.default$",
+            write=r"^rpc-replies\.[a-z]+$",
             read=rf"^({service}\.inbox\.\d+|rpc-{service}(\.commands)?{replies.get(service, '')})$",
         )
         for service in RPC_SERVICES
@@ -248,13 +255,18 @@ def list_process_users() -> list[User]:
     return [
         *services,
         User("relay", configure="^$", write=r"^qiaotou\.(events|departments)$", read="^$"),
-        User("gateway", configure="^$", write="^nameko-rpc$", read="^$"),
+        User(
+            "gateway",
+            configure=f"^{_UNNAMED}$",
+            write=f"^(nameko-rpc|{_UNNAMED})$",
+            read=rf"^(rpc-replies\.gateway|{_UNNAMED})$",
+        ),
         # It asks intake one question, for open cockpits.
         User(
             "live",
-            configure="^$",
-            write="^nameko-rpc$",
-            read=r"^live\.changes(\.\d+)?$",
+            configure=f"^{_UNNAMED}$",
+            write=f"^(nameko-rpc|{_UNNAMED})$",
+            read=rf"^(live\.changes(\.\d+)?|rpc-replies\.live|{_UNNAMED})$",
             topics=((RPC, r"^intake\.overview$"),),
         ),
         User("operator", configure=".*", write=".*", read=".*"),

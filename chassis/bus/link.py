@@ -5,6 +5,7 @@ import time
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
+from urllib.parse import urlsplit
 
 import amqp
 import kombu
@@ -12,6 +13,8 @@ import kombu
 from chassis.bus.connection import SILENCE_S, connect, open_channel
 from chassis.bus.inbound import Inbound
 from chassis.bus.rpc import SEVERAL_REPLIES, join_replies
+from contracts.naming import name_rpc_reply_exchange
+from contracts.topology import RPC_REPLY_EXCHANGES
 
 TRANSIENT, PERSISTENT = 1, 2
 
@@ -25,6 +28,7 @@ class Link:
 
     def __init__(self, uri: str) -> None:
         self._connection = connect(uri)
+        self._user = urlsplit(uri).username or ""
         self._write_lock = threading.Lock()
         self._frames = -1
         self._last_frame_at = time.monotonic()
@@ -40,6 +44,14 @@ class Link:
         tag = f"{queue}:{time.monotonic_ns()}"
         self.channel.basic_consume(queue, consumer_tag=tag, no_ack=no_ack, callback=received)
         return tag
+
+    def consume_replies(self, on_reply: Callable[[Inbound], None]) -> str:
+        """Consume from a new queue that only this connection can read; return its address for `reply_to`."""
+        exchange = name_rpc_reply_exchange(self._user)
+        queue = self.channel.queue_declare(exclusive=True, arguments={"x-queue-type": "classic"}).queue
+        self.channel.queue_bind(queue, exchange, routing_key=queue)
+        self.consume(queue, on_reply, no_ack=True)
+        return f"{exchange}/{queue}"
 
     def queue_exists(self, queue: str) -> bool:
         """Return whether a queue exists.
@@ -130,14 +142,12 @@ class Link:
                 self._send_reply(address, join_replies(replies), "")
 
     def _send_reply(self, address: str, body: bytes, correlation_id: str) -> None:
-        self.publish(
-            body,
-            exchange="",
-            routing_key=address,
-            content_type="application/json",
-            delivery_mode=TRANSIENT,
-            correlation_id=correlation_id,
-        )
+        exchange, _, key = address.partition("/")
+        # For any other exchange the broker would close the channel, and then deliver the request again.
+        if exchange in RPC_REPLY_EXCHANGES:
+            message = amqp.Message(body, content_type="application/json", correlation_id=correlation_id)
+            with self._write_lock:
+                self.channel.basic_publish(message, exchange, key)
 
     def ack(self, delivery_tag: int, *, multiple: bool = False) -> None:
         """Acknowledge one message or, with `multiple`, all messages up to this delivery tag."""

@@ -114,7 +114,7 @@ def test_a_pattern_is_anchored_at_both_ends(user: topology.User) -> None:
 
 
 @pytest.mark.parametrize("user", USERS, ids=lambda user: user.name)
-def test_nobody_but_the_operator_declares_anything(user: topology.User) -> None:
+def test_nobody_but_the_operator_declares_anything_that_has_a_name(user: topology.User) -> None:
     may = [name for name in (*QUEUES, *EXCHANGES) if _allowed(user.configure, name)]
     assert bool(may) == (user.name == "operator")
 
@@ -155,6 +155,21 @@ def test_a_service_reads_its_own_queues_and_all_of_them(service: str) -> None:
     own = {naming.name_command_queue(service), naming.name_query_queue(service), *inboxes}
     own |= {naming.name_reply_queue(code) for code in DEPARTMENTS} if service == "dispatch" else set()
     assert {name for name in (*QUEUES, *EXCHANGES) if _allowed(user.read, name)} == own
+
+
+def test_a_process_writes_to_no_queue_and_only_to_the_exchanges_of_its_job() -> None:
+    names = (*QUEUES, *EXCHANGES, "amq.default")
+    written = {
+        user.name: {name for name in names if _allowed(user.write, name)}
+        for user in topology.list_process_users()
+        if user.name != "operator"
+    }
+    assert written == {
+        **{service: set(topology.RPC_REPLY_EXCHANGES) for service in topology.RPC_SERVICES},
+        "relay": {topology.EVENTS, topology.DEPARTMENTS},
+        "gateway": {topology.RPC},
+        "live": {topology.RPC},
+    }
 
 
 def test_a_broker_user_says_which_department_speaks() -> None:

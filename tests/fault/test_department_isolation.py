@@ -50,6 +50,7 @@ EXCHANGES_OF_OTHERS = [
     topology.DEPARTMENTS,
     topology.DEAD_DEPARTMENTS,
     topology.RPC,
+    *topology.RPC_REPLY_EXCHANGES,
     naming.name_inbox_exchange("intake"),
 ]
 DECLARATIONS: dict[str, Operation] = {
@@ -190,27 +191,6 @@ def test_publishing_under_anothers_name_is_refused(channel: Any, operator: Any, 
     assert depth(operator, naming.name_reply_queue(DEPARTMENT)) == 0
 
 
-def test_an_answer_to_somebody_elses_question_is_refused(
-    channel: Any, operator: Any, rabbitmq: RabbitNode
-) -> None:
-    """Direct reply-to: a department cannot answer another client even if it knows the reply address."""
-    reply_to, received = "amq.rabbitmq.reply-to", []
-    operator.basic_consume(reply_to, no_ack=True, callback=received.append)
-    operator.basic_publish(
-        amqp.Message(b"?", reply_to=reply_to), exchange="", routing_key=naming.name_reply_queue(DEPARTMENT)
-    )
-    question = eventually(lambda: operator.basic_get(naming.name_reply_queue(DEPARTMENT), no_ack=True))
-    address = question.properties["reply_to"]
-    assert address.startswith(f"{reply_to}.")
-    with pytest.raises(amqp.AccessRefused):
-        publish(channel, exchange="", key=address)
-    with pytest.raises(amqp.AccessRefused):
-        publish(_confirming(channel), exchange=topology.RPC, key="intake.get_case", reply_to=address)
-    with pytest.raises(TimeoutError):
-        operator.connection.drain_events(timeout=0.5)
-    assert received == []
-
-
 @pytest.mark.parametrize("vhost", ["/", "elsewhere", "qiaotou.events", "*"])
 def test_another_virtual_host_is_refused(rabbitmq: RabbitNode, vhost: str) -> None:
     parts = urlsplit(rabbitmq.url(USER))
@@ -304,12 +284,6 @@ def test_garbage_and_half_open_connections_hold_up_nobody(
             half_open.sendall(garbage)
         with connect(rabbitmq.url(topology.name_department_user(OTHER))) as connection:
             connection.channel().queue_declare(OTHER_QUEUE, passive=True)
-
-
-def _confirming(channel: Any) -> Any:
-    another = channel.connection.channel()
-    another.confirm_select()
-    return another
 
 
 def _can_connect(rabbitmq: RabbitNode) -> bool:

@@ -95,7 +95,7 @@ def test_a_command_goes_to_its_services_queue_and_its_reply_comes_back(house: An
     [request] = there.links[0].published
     assert (request["exchange"], request["routing_key"]) == ("nameko-rpc", "toy.commands.bump")
     assert (request["mandatory"], request["delivery_mode"]) == (True, 1)
-    assert request["reply_to"] == "amq.rabbitmq.reply-to"
+    assert request["reply_to"] == "its address"
     assert rpc.decode_as(rpc.decode_request(request["body"])["command"], Bump) == command
 
 
@@ -218,7 +218,7 @@ def test_a_broker_that_cannot_be_reached_is_unavailable(house: Any) -> None:
 def test_a_connection_on_which_no_reply_can_be_had_is_dropped(house: Any, monkeypatch: Any) -> None:
     there = house(replying(OK))
     with monkeypatch.context() as patch:
-        patch.setattr(AnsweringLink, "consume", _refused)
+        patch.setattr(AnsweringLink, "consume_replies", _refused)
         with pytest.raises(ServiceUnavailable):
             there.client.query(GetThing(), context=ASKED)
         assert there.links[0].dropped.wait(5)

@@ -25,7 +25,6 @@ from tests.support.toy.process import Process, eventually
 from tests.support.toy.service import Bump, Thing, metadata
 
 _QUORUM = {"x-queue-type": "quorum", "x-single-active-consumer": True}
-_REPLY_TO = "amq.rabbitmq.reply-to"
 
 
 class ToyCell:
@@ -195,8 +194,11 @@ class ToyCell:
             replies.append(message.body.encode() if isinstance(message.body, str) else bytes(message.body))
 
         with self.channel() as channel:
-            channel.basic_consume(_REPLY_TO, no_ack=True, callback=replied)
-            message = amqp.Message(body, application_headers=headers, reply_to=_REPLY_TO)
+            exchange = naming.name_rpc_reply_exchange("operator")
+            queue = channel.queue_declare(exclusive=True).queue
+            channel.queue_bind(queue, exchange, queue)
+            channel.basic_consume(queue, no_ack=True, callback=replied)
+            message = amqp.Message(body, application_headers=headers, reply_to=f"{exchange}/{queue}")
             channel.basic_publish(message, exchange=naming.RPC_EXCHANGE, routing_key=key)
             while not replies:
                 channel.connection.drain_events(timeout=within_s)

@@ -176,10 +176,9 @@ class AnsweringLink:
         self._some = threading.Semaphore(0)
         self._on_message: Callable[[Inbound], None] = lambda _message: None
 
-    def consume(self, queue: str, on_message: Callable[[Inbound], None], *, no_ack: bool) -> str:
-        assert (queue, no_ack) == ("amq.rabbitmq.reply-to", True)
-        self._on_message = on_message
-        return "tag"
+    def consume_replies(self, on_reply: Callable[[Inbound], None]) -> str:
+        self._on_message = on_reply
+        return "its address"
 
     def publish(self, body: bytes, **given: Any) -> None:
         request = {"body": body, **given}

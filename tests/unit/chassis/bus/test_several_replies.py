@@ -1,7 +1,8 @@
 """Replies to requests of one caller share a message, if it can read that."""
 
-from typing import Any
+import threading
 
+import amqp
 import msgspec
 import pytest
 
@@ -17,14 +18,17 @@ class NotingLink(Link):
 
     def __init__(self) -> None:
         self.sent: list[tuple[str, str, bytes]] = []
+        self.channel = self
+        self._write_lock = threading.Lock()
 
-    def publish(self, body: bytes, **given: Any) -> None:
-        self.sent.append((given["routing_key"], given["correlation_id"], body))
+    def basic_publish(self, message: amqp.Message, _exchange: str, key: str) -> None:
+        self.sent.append((key, message.correlation_id, message.body))
 
 
 def a_request(caller: str | None, number: int, *, reads_several: bool = True) -> Inbound:
     headers = {rpc.SEVERAL_REPLIES: True} if reads_several else {}
-    return Inbound(b"", "", "", headers, reply_to=caller, correlation_id=f"c{number}")
+    address = caller and f"rpc-replies.gateway/{caller}"
+    return Inbound(b"", "", "", headers, reply_to=address, correlation_id=f"c{number}")
 
 
 def sent_for(*requests: Inbound) -> list[tuple[str, str, bytes]]:
@@ -48,6 +52,11 @@ def test_a_program_that_reads_one_reply_a_message_gets_one() -> None:
 
 def test_who_wants_no_reply_gets_none() -> None:
     assert sent_for(a_request(None, 0), a_request(None, 1)) == []
+
+
+@pytest.mark.parametrize("address", ["intake.inbox.0", "/intake.inbox.0", "rpc-replies.nobody/a"])
+def test_an_address_that_the_broker_would_refuse_gets_no_reply(address: str) -> None:
+    assert sent_for(Inbound(b"", "", "", {}, reply_to=address)) == []
 
 
 def test_what_is_no_set_of_replies_is_not_read_as_one() -> None:
