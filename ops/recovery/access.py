@@ -75,7 +75,7 @@ def withdraw_again(
         display.warning(
             f"Missing: from {first or 'the backup'} to {last} (Beijing time). If access was taken away, a "
             "password changed or a case marked confidential in that period, this cell does not know it.",
-            f"缺少记录的时段：{first or '备份时'}至 {last}（北京时间）。"
+            f"缺少记录的时段：{first or '备份时'} 至 {last}（北京时间）。"
             "这段时间里如有收回权限、修改密码或设为保密的操作，本系统无从得知。",
         )
 
