@@ -96,6 +96,11 @@ def test_both_languages_have_the_same_sections_and_tables() -> None:
         )
 
 
+def test_the_node_example_gives_a_message_back_in_the_way_that_counts_as_a_delivery() -> None:
+    source = (NODE / "index.mjs").read_text(encoding="utf-8")
+    assert re.findall(r"channel\.(nack|reject)", source) == ["reject"]
+
+
 def test_the_node_example_pins_what_it_needs_and_names_no_registry() -> None:
     package = json.loads((NODE / "package.json").read_text(encoding="utf-8"))
     assert all(re.fullmatch(r"\d+\.\d+\.\d+", version) for version in package["dependencies"].values())

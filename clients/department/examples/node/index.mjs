@@ -77,7 +77,7 @@ await channel.consume(`department.${code}`, async (message) => {
     channel.ack(message); // after the work: whatever breaks before, it comes again
   } catch (error) {
     console.error(error.message);
-    setTimeout(() => channel.nack(message), 5000);
+    setTimeout(() => channel.reject(message, true), 5000); // unlike nack, it counts towards the 20 deliveries
   }
 });
 

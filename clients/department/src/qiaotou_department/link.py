@@ -29,7 +29,7 @@ BROKEN = (AMQPError, OSError, EOFError, AttributeError)  # a collected connectio
 FORBIDDEN = (AccessRefused, PreconditionFailed)
 # What the broker says when an order was held for longer than its consumer_timeout, or given back since.
 EXPIRED = ("timed out", "unknown delivery tag")
-# From RabbitMQ 4.3, the first no longer counts the orders that were given back.
+# From RabbitMQ 4.3, the first counts only rejections and lost connections, and the second every delivery.
 COUNTS = ("x-delivery-count", "x-acquired-count")
 
 
