@@ -24,5 +24,11 @@ def imports_topic_permissions(version: str) -> bool:
 
 
 def opens_data(version: str, feature_flags: str) -> bool:
-    """Return whether a version can open a node's data: 4.x needs the feature flags of 3.13 or later."""
-    return parse_version(version) < (4,) or bool(re.search("message_containers|rabbitmq_4", feature_flags))
+    """Return whether a version can open a node's data.
+
+    4.0 to 4.2 need the feature flags of 3.13, and later ones those of the minor version before them.
+    """
+    numbers = parse_version(version)
+    if numbers >= (4, 3):
+        return f"rabbitmq_4.{numbers[1] - 1}.0" in feature_flags
+    return numbers < (4,) or bool(re.search("message_containers|rabbitmq_4", feature_flags))

@@ -1,7 +1,8 @@
 """`./qiaotou upgrade --rabbitmq`: replaces the queues of a stopped cell that RabbitMQ cannot open any more.
 
-RabbitMQ converts its data only from one minor version to the next, and Debian goes from 3.10 to 4.0. The
-databases know which events and orders were on the queues, so these are sent again, as after a restore.
+RabbitMQ converts its data only from one minor version to the next (4.3 opens only that of 4.2), and packages
+skip versions: Debian goes from 3.10 to 4.0. The databases know which events and orders were on the queues, so
+these are sent again, as after a restore.
 """
 
 from contextlib import ExitStack

@@ -281,3 +281,15 @@ def test_rabbitmq_4_opens_no_data_from_before_3_13():
     assert opens_data("3.10.8", "[quorum_queue,user_limits].")
     assert not opens_data("4.0.5", "[quorum_queue,user_limits].")
     assert opens_data("4.0.5", "[message_containers,quorum_queue,user_limits].")
+
+
+def test_from_4_3_rabbitmq_skips_no_minor_version():
+    of_4_1 = "[message_containers,'rabbitmq_4.0.0','rabbitmq_4.1.0'"
+    of_4_2 = f"{of_4_1},'rabbitmq_4.2.0'"
+    of_4_3 = f"{of_4_2},'rabbitmq_4.3.0'"
+    opened = {
+        version: [opens_data(version, f"{flags}].") for flags in (of_4_1, of_4_2, of_4_3)]
+        for version in ("4.3.5", "4.4.1")
+    }
+    assert opened == {"4.3.5": [False, True, True], "4.4.1": [False, False, True]}
+    assert opens_data("4.2.5", "[message_containers].")
