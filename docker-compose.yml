@@ -87,7 +87,7 @@ services:
       postgres: { condition: service_healthy }
 
   rabbitmq:
-    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/library/rabbitmq:4.2-management
+    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/library/rabbitmq:${RABBITMQ_VERSION:-4.4}-management
     hostname: rabbitmq
     restart: unless-stopped
     stop_grace_period: 2m
@@ -181,7 +181,7 @@ services:
       - *keys
 
   prometheus:
-    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/prom/prometheus:v2.53.0
+    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/prom/prometheus:v3.13.5
     restart: unless-stopped
     ports: ["127.0.0.1:9090:9090"]
     volumes: ["./deploy/prometheus:/etc/prometheus:ro", "prometheus:/prometheus"]
@@ -191,7 +191,7 @@ services:
     healthcheck: { test: ["CMD", "wget", "-q", "--spider", "http://127.0.0.1:9090/-/healthy"], interval: 10s }
 
   grafana:
-    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/grafana/grafana:11.1.0
+    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/grafana/grafana:13.4.1
     restart: unless-stopped
     ports: ["127.0.0.1:3000:3000"]
     environment:
@@ -203,6 +203,7 @@ services:
       GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
       GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
       GF_NEWS_NEWS_FEED_ENABLED: "false"
+      GF_PLUGINS_PREINSTALL_DISABLED: "true"
       GF_PLUGINS_PUBLIC_KEY_RETRIEVAL_DISABLED: "true"
       GF_SECURITY_DISABLE_GRAVATAR: "true"
       GF_SNAPSHOTS_EXTERNAL_ENABLED: "false"

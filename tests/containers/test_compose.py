@@ -147,6 +147,10 @@ def test_the_volumes_and_settings_of_the_last_release_open(compose: Compose) -> 
     compose.set(QIAOTOU_IMAGE="qiaotou:test")
     compose.build()
     compose.run("down")
+    compose.set(RABBITMQ_VERSION="4.3")
+    compose.run("up", "--detach", "--wait", "rabbitmq")
+    compose.run("exec", "-T", "rabbitmq", "rabbitmqctl", "enable_feature_flag", "all")
+    compose.set(RABBITMQ_VERSION="")
     compose.up()
     for case in cases:
         assert _get(compose, "archivist", f"/cases/{case['case_id']}")["state"] == "archived"

@@ -19,12 +19,13 @@ from ops.cell import REPOSITORY
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "qiaotou" / "containers"
 _RECIPES = REPOSITORY / "tests" / "containers" / "stand_ins"
+# With the names that the last release and the upgrade from it use.
 _STAND_INS = {
     "postgres": ("library/postgres:18", "library/postgres:18-bookworm"),
     "python": ("library/python:3.14-slim-bookworm",),
-    "rabbitmq": ("library/rabbitmq:4.2-management",),
-    "prometheus": ("prom/prometheus:v2.53.0",),
-    "grafana": ("grafana/grafana:11.1.0",),
+    "rabbitmq": tuple(f"library/rabbitmq:{version}-management" for version in ("4.4", "4.3", "4.2")),
+    "prometheus": ("prom/prometheus:v3.13.5", "prom/prometheus:v2.53.0"),
+    "grafana": ("grafana/grafana:13.4.1", "grafana/grafana:11.1.0"),
 }
 # podman's own limits are more than some machines allow. Version 4.3 swaps soft and hard ones.
 _LIMITS = ("nofile=16384:16384", "nproc=16384:16384")

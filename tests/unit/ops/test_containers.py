@@ -126,10 +126,10 @@ def test_the_guide_keeps_the_keys_outside_of_the_checkout() -> None:
     assert Path(folder).is_absolute()
 
 
-def test_the_servers_are_of_the_versions_that_were_tested() -> None:
+def test_the_servers_are_of_the_versions_that_the_guides_name() -> None:
     images = {name: each.get("image") for name, each in COMPOSE["services"].items()}
     assert images["postgres"] == f"{IMAGE_MIRROR}/library/postgres:18"
-    assert images["rabbitmq"] == f"{IMAGE_MIRROR}/library/rabbitmq:4.2-management"
+    assert images["rabbitmq"] == f"{IMAGE_MIRROR}/library/rabbitmq:${{RABBITMQ_VERSION:-4.4}}-management"
 
 
 def test_every_image_that_is_pulled_can_come_from_a_mirror() -> None:
