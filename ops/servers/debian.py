@@ -31,7 +31,7 @@ NO_POSTGRESQL = (
 )
 _NO_RABBITMQ = (
     "RabbitMQ is not installed. Install Debian's package (sudo apt-get install rabbitmq-server), or run\n"
-    "  docker run -d -p 5672:5672 -p 15672:15672 rabbitmq:4.2-management\n"
+    "  docker run -d -p 5672:5672 -p 15672:15672 rabbitmq:4.4-management\n"
     "  docker exec <its name> rabbitmq-plugins enable rabbitmq_consistent_hash_exchange\n"
     "and set AMQP_URI=amqp://guest:guest@127.0.0.1:5672/ before ./qiaotou up."
 )

@@ -83,7 +83,7 @@ def _explain_conda_installation() -> str:
     folder = "/opt/qiaotou-servers" if os.geteuid() == 0 else "~/qiaotou-servers"
     return (
         "With micromamba (https://mamba.readthedocs.io), run\n"
-        f"  micromamba create -y -p {folder} -c conda-forge postgresql=18 rabbitmq-server=4.2 && "
+        f"  micromamba create -y -p {folder} -c conda-forge postgresql=18 rabbitmq-server && "
         f"export PATH={folder}/bin:$PATH"
     )
 
