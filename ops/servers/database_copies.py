@@ -5,9 +5,11 @@ Databases change their names in one transaction, so an interrupted step leaves a
 """
 
 import shutil
+from contextlib import suppress
 from pathlib import Path
 
 import psycopg
+from psycopg.errors import UndefinedTable
 from psycopg.sql import SQL, Identifier
 
 from ops.cell import DATABASES, SERVICES
@@ -28,14 +30,17 @@ def check_room(databases: Databases, data: Path) -> None:
 
 
 def create(databases: Databases) -> None:
-    """Copy each database that an interrupted upgrade has not copied already."""
+    """Copy the databases, unless an interrupted upgrade has copied them and begun to migrate."""
     with databases.connect() as connection:
-        copied = _find(connection, _COPIES)
+        # Ends the migration of a killed upgrade, which the server would go on with.
+        connection.execute(_DISCONNECT, (list(map(databases.name, DATABASES)),))
+        if any(_is_migrated(databases, each) for each in _find(connection, _COPIES)):
+            return
+        # The earlier version can still open the databases, and may have accepted work since that copy.
+        discard(databases)
         for service in DATABASES:
-            # Also ends the migration of a killed upgrade, which the server would go on with.
             connection.execute(_DISCONNECT, ([databases.name(service)],))
-            if service not in copied:
-                databases.copy(databases.name(service), _COPIES[service], owner=service)
+            databases.copy(databases.name(service), _COPIES[service], owner=service)
 
 
 def restore(databases: Databases) -> None:
@@ -59,6 +64,16 @@ def discard(databases: Databases) -> None:
         _rename(connection, [(_COPIES[each], _DISCARDED[each]) for each in copied])
     for each in copied:
         databases.drop(_DISCARDED[each])
+
+
+def _is_migrated(databases: Databases, service: str) -> bool:
+    return _read_revision(databases, databases.name(service)) != _read_revision(databases, _COPIES[service])
+
+
+def _read_revision(databases: Databases, name: str) -> tuple[object, ...] | None:
+    with databases.connect(name) as connection, suppress(UndefinedTable):
+        return connection.execute("SELECT version_num FROM alembic_version").fetchone()
+    return None
 
 
 def _find(connection: psycopg.Connection, names: dict[str, str]) -> set[str]:

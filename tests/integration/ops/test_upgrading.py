@@ -62,6 +62,20 @@ def test_an_upgrade_that_was_interrupted_still_returns_to_the_first_copy(
     assert (older.list_pending(SERVICE), names(postgres)) == (needed, known)
 
 
+def test_work_that_the_earlier_version_accepted_after_an_interrupted_upgrade_is_kept(
+    older: Databases,
+) -> None:
+    database_copies.create(older)
+    with psycopg.connect(older.url(SERVICE)) as connection:
+        connection.execute("CREATE TABLE accepted AS SELECT '桥头' AS words")
+
+    database_copies.create(older)
+    database_copies.restore(older)
+
+    with psycopg.connect(older.url(SERVICE)) as connection:
+        assert connection.execute("SELECT words FROM accepted").fetchall() == [("桥头",)]
+
+
 def test_a_start_that_fails_after_a_migration_leaves_the_data_of_the_earlier_version(
     older: Databases, postgres: PostgresServer
 ) -> None:
