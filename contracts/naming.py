@@ -68,6 +68,10 @@ def name_rpc_reply_exchange(caller: str) -> str:
     return f"rpc-replies.{caller}"
 
 
+# One for each broker user that calls services, so that none can bind a queue to another's replies.
+RPC_REPLY_EXCHANGES = tuple(map(name_rpc_reply_exchange, ("gateway", "live", "operator")))
+
+
 def name_department_queue(code: str) -> str:
     """Return the queue of a department."""
     return f"department.{code}"

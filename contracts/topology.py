@@ -8,6 +8,7 @@ from contracts.naming import DEPARTMENTS_EXCHANGE as DEPARTMENTS
 from contracts.naming import EVENTS_EXCHANGE as EVENTS
 from contracts.naming import (
     PARTITIONS,
+    RPC_REPLY_EXCHANGES,
     name_command_queue,
     name_department_queue,
     name_inbox_exchange,
@@ -15,7 +16,6 @@ from contracts.naming import (
     name_live_queue,
     name_query_queue,
     name_reply_queue,
-    name_rpc_reply_exchange,
 )
 from contracts.naming import RPC_EXCHANGE as RPC
 from contracts.streams import STREAMS
@@ -49,8 +49,6 @@ ONE_HOST = (1,)
 
 # Services that answer RPC. Each has a queue for commands, which are batched, and one for queries.
 RPC_SERVICES = ("registry", "intake", "dispatch", "governance", "notify")
-# One for each broker user that calls them, so that none can bind a queue to another's replies.
-RPC_REPLY_EXCHANGES = tuple(map(name_rpc_reply_exchange, ("gateway", "live", "operator")))
 # The names that the broker makes up for queues. Nobody can choose one, or give it to an exchange.
 _UNNAMED = r"amq\.gen-.+"
 

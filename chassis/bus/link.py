@@ -13,8 +13,7 @@ import kombu
 from chassis.bus.connection import SILENCE_S, connect, open_channel
 from chassis.bus.inbound import Inbound
 from chassis.bus.rpc import SEVERAL_REPLIES, join_replies
-from contracts.naming import name_rpc_reply_exchange
-from contracts.topology import RPC_REPLY_EXCHANGES
+from contracts.naming import RPC_REPLY_EXCHANGES, name_rpc_reply_exchange
 
 TRANSIENT, PERSISTENT = 1, 2
 

@@ -165,7 +165,7 @@ def test_a_process_writes_to_no_queue_and_only_to_the_exchanges_of_its_job() -> 
         if user.name != "operator"
     }
     assert written == {
-        **{service: set(topology.RPC_REPLY_EXCHANGES) for service in topology.RPC_SERVICES},
+        **{service: set(naming.RPC_REPLY_EXCHANGES) for service in topology.RPC_SERVICES},
         "relay": {topology.EVENTS, topology.DEPARTMENTS},
         "gateway": {topology.RPC},
         "live": {topology.RPC},

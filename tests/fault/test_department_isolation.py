@@ -50,7 +50,7 @@ EXCHANGES_OF_OTHERS = [
     topology.DEPARTMENTS,
     topology.DEAD_DEPARTMENTS,
     topology.RPC,
-    *topology.RPC_REPLY_EXCHANGES,
+    *naming.RPC_REPLY_EXCHANGES,
     naming.name_inbox_exchange("intake"),
 ]
 DECLARATIONS: dict[str, Operation] = {

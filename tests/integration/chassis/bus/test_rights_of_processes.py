@@ -63,7 +63,7 @@ def test_no_process_writes_through_the_default_exchange(link_of: LinkOf, user: s
 
 
 def test_a_reply_reaches_no_queue_by_its_name(link_of: LinkOf, rabbitmq: RabbitNode) -> None:
-    for exchange in topology.RPC_REPLY_EXCHANGES:
+    for exchange in naming.RPC_REPLY_EXCHANGES:
         write(link_of("intake").channel, exchange, QUEUE)
     with connect(rabbitmq.url("operator")) as connection:
         assert connection.channel().basic_get(QUEUE) is None
