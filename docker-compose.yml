@@ -144,6 +144,7 @@ services:
       relay: *healthy
       gateway: *healthy
 
+  # Every 15 minutes, into its last two volumes until `qiaotou backup setup` names another machine.
   backup:
     <<: *image
     restart: unless-stopped
@@ -160,7 +161,7 @@ services:
       - &keys ${QIAOTOU_KEYS:-backup-keys}:/cell/backup-keys
     depends_on:
       first-cases: { condition: service_completed_successfully }
-    healthcheck: { test: ["CMD", "test", "!", "-e", "/cell/log/backup-failed"], interval: 10s }
+    healthcheck: { test: ["CMD", "test", "!", "-e", "/cell/log/backup-failed"], interval: 10s, start_period: 300s }
 
   # Only by `docker compose run`, while all others are down. As root, since it replaces the servers' files.
   restore:

@@ -186,7 +186,9 @@ def restore(cell: Cell, content: bytes | None) -> list[str]:
     servers = {name: "" if is_in_container() else os.environ.get(name, "") for name in SERVERS}
     merged = restored | load_saved(cell)
     save(cell, merged | servers)
-    return [name for name in SERVERS if name in merged and not servers[name] and not cell.is_trial]
+    if cell.is_trial or is_in_container():
+        return []
+    return [name for name in SERVERS if name in merged and not servers[name]]
 
 
 def keep_only(cell: Cell, names: Collection[str]) -> None:

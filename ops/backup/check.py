@@ -24,7 +24,7 @@ from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.program import RunningProgram, get_base_environment
-from ops.recovery import keys, manifest, vote_keys
+from ops.recovery import keys, manifest, media, vote_keys
 from ops.recovery.restore import Restore, list_upload_files
 from ops.runtime.display import Display
 from ops.runtime.processes import build_person_key_variables
@@ -62,10 +62,8 @@ def check(cell: Cell, display: Display, *, scratch: Path) -> Checked:
                 display.stage("Restoring into a scratch cell"),
                 _open_scratch_cell(cell, scratch / f"scratch-{cell.digest}") as copy,
             ):
-                Restore(copy, Display(quiet=True), is_scratch=True).run(
-                    backup.folder, backup.keys_file, live_media=cell.media
-                )
-                checked = _inspect(copy, cell, backup.snapshot)
+                Restore(copy, Display(quiet=True), is_scratch=True).run(backup.folder, backup.keys_file)
+                checked = _inspect(copy, cell, backup)
     replace_private(cell.backup_record.with_name(CHECKED), datetime.now(UTC).isoformat())
     return checked
 
@@ -104,7 +102,7 @@ def _delete(folder: Path) -> None:
         shutil.rmtree(folder)
 
 
-def _inspect(copy: Cell, live: Cell, snapshot: Snapshot) -> Checked:
+def _inspect(copy: Cell, live: Cell, backup: Download) -> Checked:
     """Count a restored copy's contents. Raises: OperatorError if it lacks live files."""
     postgres, servers = PostgresServer(copy), Servers(copy)
     running = RunningProgram(postgres.prepare(), copy.logs / "postgres.log")
@@ -119,10 +117,12 @@ def _inspect(copy: Cell, live: Cell, snapshot: Snapshot) -> Checked:
         files = {path for upload in list_upload_files(servers) for path in upload}
     finally:
         running.stop()
-    missing = [path for path in files if not (copy.media / path).is_file()]
+    # Media that the backup leaves to the cell are not copied: between volumes there are no hard links.
+    folder = copy.media if media.is_in(backup.folder) else live.media
+    missing = [path for path in files if not (folder / path).is_file()]
     if left_out := sum((live.media / path).exists() for path in missing):
         raise OperatorError(f"The backup lacks {left_out} uploaded files that the cell has. {_AGAIN}")
-    return Checked(snapshot, cases, names, len(files) - len(missing), len(missing), ballots)
+    return Checked(backup.snapshot, cases, names, len(files) - len(missing), len(missing), ballots)
 
 
 def _decrypt_names(cell: Cell, servers: Servers) -> int:

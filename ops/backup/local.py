@@ -3,13 +3,15 @@
 import hmac
 import shutil
 import time
+from contextlib import suppress
 from pathlib import Path
 
 import msgspec
 
 from ops.backup.places import Folder
+from ops.backup.restic import RESERVE
 from ops.backup.snapshots import KEEP_DAYS
-from ops.backup.target import PASSWORD, POINTER, VOTE_KEYS, Connection, Pointer, is_on_own_disk
+from ops.backup.target import KEYS, PASSWORD, POINTER, VOTE_KEYS, Connection, Pointer, is_on_own_disk
 from ops.cell import BACKUP_KEYS, BACKUPS, Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
@@ -41,8 +43,16 @@ def retire(cell: Cell) -> None:
     repository, key_place = cell.folder / BACKUPS, cell.folder / BACKUP_KEYS
     (key_place / VOTE_KEYS).unlink(missing_ok=True)
     if has_expired(repository / "snapshots") and is_on_own_disk(cell, str(repository)):
+        # In containers these may be the operator's folders, with other files such as the copy of `init`.
+        for name in (KEYS, PASSWORD, POINTER):
+            Folder(key_place).delete(name)
+        for name in ("config", RESERVE):
+            Folder(repository).delete(name)
+        for name in ("data", "index", "keys", "locks", "snapshots"):
+            shutil.rmtree(repository / name, ignore_errors=True)
         for each in (repository, key_place):
-            shutil.rmtree(each, ignore_errors=True)
+            with suppress(OSError):
+                each.rmdir()
 
 
 def has_expired(folder: Path) -> bool:

@@ -36,7 +36,7 @@ from ops.recovery import keys as cell_keys
 from ops.runtime import backup_schedule
 from ops.runtime.display import Display
 from ops.runtime.supervision import Supervisor
-from ops.servers import debian
+from ops.servers import composed, debian
 
 
 @click.group("backup", invoke_without_command=True)
@@ -54,6 +54,8 @@ def commands(context: click.Context, folder: Path, keys_file: Path | None) -> No
         return
     interrupt_on_sigterm(hangup=True)
     context.obj, display = folder, Display()
+    if keys_file is None:
+        composed.check_has_backups(folder)
     if context.invoked_subcommand is not None:
         return
     cell = require_cell(folder)
@@ -127,14 +129,15 @@ def setup(
 
 
 def _show_recovery_command(saved: Target, ssh_key: Path | None, display: Display) -> None:
-    arguments = ["--live", "--keys", saved.keys]
-    if saved.ssh_key:
-        arguments += ["--ssh-key", str(ssh_key.resolve()) if ssh_key else "FILE"]
+    command, key = "./qiaotou restore", shlex.quote(str(ssh_key.resolve())) if ssh_key else "FILE"
+    if settings.is_in_container():
+        command, key = "docker compose run --rm -T restore", "/dev/stdin < FILE"
+    options = f"--live --keys {shlex.quote(saved.keys)}" + (f" --ssh-key {key}" if saved.ssh_key else "")
     display.print(
         "Write this down away from the machine; it brings the cell back on another one:",
         "请抄下这条命令，不要只存在这台机器上；服务器坏了，凭它在另一台上恢复：",
     )
-    display.command(f"./qiaotou restore {shlex.join(arguments)}")
+    display.command(f"{command} {options}")
     if saved.ssh_key:
         display.print(
             "That machine needs this SSH key, or another that the servers accept.",

@@ -66,6 +66,8 @@ def save_shell_settings(cell: Cell, *, without: Collection[str] = ()) -> None:
 
 def format_up_command(folder: Path) -> str:
     """Return the command that starts the cell in this folder."""
+    if settings.is_in_container():
+        return "docker compose up --detach --wait"
     unit = find_unit(folder)
     return f"systemctl start {unit} (as root)" if unit else f"./qiaotou up{format_cell_option(folder)}"
 

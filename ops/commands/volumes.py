@@ -55,7 +55,6 @@ def restore(folder: Path, options: Sequence[str]) -> int:
         return end.exit_code
     except click.Abort:
         return 1
-    click.echo("In containers, that is: docker compose up --detach")
     return 0
 
 

@@ -1,9 +1,13 @@
 """The PostgreSQL server of docker-compose.yml: named by `DATABASE_URL`, and yet the cell's own to back up."""
 
 import os
+from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
-from ops.cell import COMPOSED, Cell
+import psutil
+
+from ops.cell import BACKUPS, COMPOSED, Cell
+from ops.errors import OperatorError
 from ops.servers.postgres import PostgresServer
 
 
@@ -24,6 +28,16 @@ def is_composed() -> bool:
 def find_server(cell: Cell) -> ComposedPostgres | None:
     """Return the server of docker-compose.yml, or None outside of its containers."""
     return ComposedPostgres(cell) if is_composed() else None
+
+
+def check_has_backups(folder: Path) -> None:
+    """Refuse a container without the volume of the backups, where no restore would find them.
+
+    Raises: OperatorError.
+    """
+    mounted = {Path(each.mountpoint) for each in psutil.disk_partitions(all=True)}
+    if is_composed() and folder / BACKUPS not in mounted:
+        raise OperatorError("This container has no backups. Run: docker compose exec backup qiaotou backup")
 
 
 def read_password() -> str:

@@ -2,11 +2,14 @@
 
 import json
 import re
+import secrets
 import subprocess
 from collections.abc import Iterator
 from contextlib import closing
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
+from uuid import uuid4
 
 import pytest
 import requests
@@ -15,19 +18,22 @@ from chassis.data.migrate import list_revisions
 from contracts.department import CompleteOrder, SignOrder
 from demo.departments import Departments
 from demo.http_client import Client, RefusedError
+from gateway.backup_records import OFFSITE
 from ops.cell import PROCESSES, REPOSITORY
 from ops.ports import LOOPBACK
 from services.registry.demo import PASSWORD
 from tests.support.compose import Compose, has_docker
 from tests.support.podman import Podman, start_podman
+from tests.support.sshd import sftp_server
 from tests.support.toy.process import eventually
 from tools.bench import steps
 from tools.bench.participants import DEPARTMENT, GRIDS, sign_in_participants
 
-API, KEYS = "/api/v1", "/keys/qiaotou-keys.json"
+API, RECORD = "/api/v1", "/cell/log/last-backup"
 WITHIN_S = 120
 # With --rm, podman 4.3 reports every exit code as 0.
 IN_PREPARE = ("run", "--no-deps", "prepare")
+IN_BACKUP = ("exec", "-T", "backup")
 # A superuser can switch off the trigger that protects the entries.
 REMOVE_LAST_ENTRY = """
 SET session_replication_role = replica;
@@ -69,6 +75,41 @@ def compose(tmp_path: Path, podman: Podman | None) -> Iterator[Compose]:
     made.remove()
 
 
+def test_a_cell_with_every_default_loses_its_databases_and_comes_back_from_its_own_backup(
+    compose: Compose,
+) -> None:
+    compose.up()
+    case = _close_a_case(compose)
+    text = _get(compose, "archivist", f"/cases/{case}")["text"]
+    vote = _cast_a_secret_ballot(compose)
+    compose.run(*IN_BACKUP, "qiaotou", "clock", "advance", "1h")
+    _wait_for_backup(compose)
+    compose.run(*IN_BACKUP, "sh", "-c", f"date -Iseconds -d '1 hour ago' | tr -d '\\n' >{RECORD}")
+    _wait_for_backup(compose, since=datetime.now(UTC) - timedelta(minutes=1))
+    assert re.search(r"Backups: [2-9]", compose.run(*IN_BACKUP, "qiaotou", "backup", "list"))
+    assert "secret votes: 1." in compose.run(*IN_BACKUP, "qiaotou", "backup", "check")
+    assert "exec backup" in compose.run(*IN_PREPARE, "qiaotou", "backup", code=1)
+    search = ("run", "--entrypoint=grep", "restore", "-rlF", f"-e{text[-12:]}", f"-e{text[:4]}")
+    compose.run(*search, "/cell/postgres")
+    compose.run(*search, "/cell/backups", code=1)
+    lost = _close_a_case(compose)
+    assert "is running" in compose.run("run", "restore", "--replace", "--yes", code=1)
+
+    compose.remove_volumes("postgres", "rabbitmq")
+    assert "outside them" in compose.run("run", "restore", "--trial", "--replace", code=1)
+    said = compose.run("run", "-T", "restore", "--replace", typed="y\n")
+    assert "docker compose up" in said
+    assert "AMQP_URI" not in said
+    compose.up()
+    _check_archived(compose, case)
+    assert _get(compose, "archivist", f"/cases/{case}")["text"] == text
+    with pytest.raises(RefusedError, match="404"):
+        _get(compose, "archivist", f"/cases/{lost}")
+    assert _get(compose, "resident", vote)["state"] == "open"
+    _close_a_case(compose)
+    compose.run(*IN_BACKUP, "qiaotou", "backup")
+
+
 def test_a_demo_closes_cases_through_a_restart_a_hang_a_restore_and_an_upgrade(compose: Compose) -> None:
     compose.up()
     files = compose.run("exec", "-T", "gateway", "ls", "-A", "/app/", "/app/ops").split()
@@ -76,7 +117,6 @@ def test_a_demo_closes_cases_through_a_restart_a_hang_a_restore_and_an_upgrade(c
     assert not {"tests", ".git", ".env", "stray-keys.json"} & set(files)
     assert "<html" in requests.get(_base(compose), timeout=60).text
     assert len(_get(compose, "dispatcher", "/cases?limit=100")["items"]) > 30
-    assert "open" in [vote["state"] for vote in _get(compose, "resident", "/votes")["items"]]
     first = _close_a_case(compose)
     eventually(lambda: _observed(compose) >= set(PROCESSES), within_s=WITHIN_S, every_s=2)
 
@@ -88,18 +128,16 @@ def test_a_demo_closes_cases_through_a_restart_a_hang_a_restore_and_an_upgrade(c
     eventually(lambda: "process.hung" in compose.run(*read_log), within_s=180, every_s=10)
     second = _close_a_case(compose)
 
-    backup = _nightly_backup(compose)
-    lost = _close_a_case(compose)
-    restore = ("run", "restore", backup, "--keys", KEYS)
-    assert "is running" in compose.run(*restore, "--replace", "--yes", code=1)
-    compose.run("down")
-    assert "not empty" in compose.run(*restore, code=1)
-    compose.run(*restore, "--replace", "--yes")
+    vote = _cast_a_secret_ballot(compose)
+    compose.run(*IN_BACKUP, "qiaotou", "backup")
+    compose.remove_volumes("vote-keys")
+    assert "not empty" in compose.run("run", "restore", code=1)
+    compose.run("run", "restore", "--replace", "--yes")
     compose.up()
     _check_archived(compose, first)
     _check_archived(compose, second)
-    with pytest.raises(RefusedError, match="404"):
-        _get(compose, "archivist", f"/cases/{lost}")
+    assert _get(compose, "resident", vote)["state"] == "open"
+    compose.run("exec", "-T", "governance", "sh", "-c", "cat /cell/vote-keys/* >/dev/null")
     third = _close_a_case(compose)
 
     migration = MIGRATION.format(last=max(list_revisions("services.notify.migrations")))
@@ -115,33 +153,47 @@ def test_a_demo_closes_cases_through_a_restart_a_hang_a_restore_and_an_upgrade(c
     _close_a_case(compose)
 
 
-def test_a_district_with_more_processes_comes_back_on_a_new_machine(compose: Compose) -> None:
+def test_a_district_with_more_processes_comes_back_on_a_new_machine(compose: Compose, tmp_path: Path) -> None:
     files = "docker-compose.yml:deploy/docker-compose.more.yml:docker-compose.override.yml"
     compose.set(QIAOTOU_MODE="production", COMPOSE_FILE=files)
     password = "a sentence for the first day"
-    init = ("qiaotou", "init", "--keys", KEYS, "--password-file", "-")
+    init = ("qiaotou", "init", "--keys", "/keys/qiaotou-keys.json", "--password-file", "-")
     compose.run("run", "--rm", "-T", "-v", f"{compose.keys}:/keys", "prepare", *init, typed=password)
-    backup = _nightly_backup(compose)
+    compose.up()
+    _wait_for_backup(compose)
     assert _sign_in(compose, "admin", password)["code"] == "second_factor_needed"
     assert "token" not in _sign_in(compose, "dispatcher", PASSWORD)
+    assert not _is_offsite(compose)
 
-    compose.run("exec", "-T", "backup", "qiaotou", "backup", "/backups/before", "--keys", KEYS)
-    compose.run("down", "--volumes")
-    compose.change_passwords()
-    compose.run("run", "--rm", "restore", backup, "--keys", KEYS)
-    compose.up()
+    with sftp_server(tmp_path, compose.find_host_address()) as server:
+        source = ("--keys", f"{server}{tmp_path}/far-keys", "--ssh-key", "/dev/stdin")
+        setup = ("qiaotou", "backup", "setup", f"{server}{tmp_path}/far-backups", *source)
+        said = compose.run(*IN_BACKUP, *setup, typed=(tmp_path / "first").read_text())
+        assert "docker compose run --rm -T restore --live" in said
+        assert _is_offsite(compose)
+
+        compose.run("--profile=*", "down", "--volumes")
+        compose.change_passwords()
+        key = (tmp_path / "second").read_text()
+        assert "add --live" in compose.run("run", "-T", "restore", *source, typed=key, code=1)
+        compose.run("run", "-T", "restore", "--live", *source, typed=key)
+        compose.up()
+        _wait_for_backup(compose)
+        eventually(lambda: _is_offsite(compose), within_s=WITHIN_S, every_s=5)
     assert _sign_in(compose, "admin", password)["code"] == "second_factor_needed"
     assert "admin" in compose.run("run", "--rm", "--no-deps", "prepare", "qiaotou", "account", "list").split()
     _check_audit_finds_a_shortened_chain(compose)
 
 
-def test_the_volumes_and_settings_of_the_last_release_open(compose: Compose) -> None:
+def test_the_volumes_settings_and_backups_of_the_last_release_open(compose: Compose) -> None:
     compose.check_out(_find_last_release())
-    compose.set(QIAOTOU_IMAGE="qiaotou:test-released")
+    compose.set(QIAOTOU_IMAGE="qiaotou:test-released", COMPOSE_PROFILES="backup")
+    compose.back_up_to_folders()
     compose.build()
     compose.up()
     cases = _get(compose, "dispatcher", "/cases?state=archived&limit=5")["items"]
     assert cases
+    (old,) = eventually(lambda: list(compose.backups.glob("[0-9]*")), within_s=300, every_s=1)
 
     compose.check_out(None)
     compose.set(QIAOTOU_IMAGE="qiaotou:test")
@@ -158,6 +210,15 @@ def test_the_volumes_and_settings_of_the_last_release_open(compose: Compose) -> 
     assert "intact" in compose.run(*IN_PREPARE, "qiaotou", "audit")
     password = compose.run("run", "--rm", "--no-deps", "--entrypoint=cat", "grafana", GRAFANA_PASSWORD)
     assert re.search(r"(?m)^[0-9a-f]{32}$", password)
+    _wait_for_backup(compose)
+    assert (compose.backups / "snapshots").exists()
+
+    compose.run("down", "--volumes")
+    keys = "/cell/backup-keys/qiaotou-keys.json"
+    compose.run("run", "restore", f"/cell/backups/{old.name}", "--keys", keys, "--live")
+    compose.up()
+    _check_archived(compose, cases[0]["case_id"])
+    _wait_for_backup(compose)
 
 
 def test_two_settings_lead_every_download_to_a_mirror(compose: Compose) -> None:
@@ -212,14 +273,20 @@ def _check_audit_finds_a_shortened_chain(compose: Compose) -> None:
     assert "noted earlier" in compose.run(*IN_PREPARE, "qiaotou", "audit", code=1)
 
 
-def _nightly_backup(compose: Compose) -> str:
-    """Turn the nightly backups on; return the first one, once the gateway knows of it."""
-    compose.set(COMPOSE_PROFILES="backup")
-    compose.up()
-    (made,) = eventually(lambda: list(compose.backups.glob("[0-9]*")), within_s=300, every_s=1)
-    read = ("exec", "-T", "gateway", "find", "/cell/run", "-name", "last-backup")
-    eventually(lambda: "last-backup" in compose.run(*read), within_s=WITHIN_S, every_s=5)
-    return f"/backups/{made.name}"
+def _wait_for_backup(compose: Compose, *, since: datetime | None = None) -> None:
+    """Wait until the gateway knows of a backup that the schedule has made."""
+
+    def is_made() -> bool:
+        record = compose.run("exec", "-T", "gateway", "sh", "-c", f"cat {RECORD} 2>/dev/null || true")
+        return bool(record) and (since is None or datetime.fromisoformat(record) > since)
+
+    # The schedule rests for four minutes after a backup.
+    eventually(is_made, within_s=600, every_s=10)
+
+
+def _is_offsite(compose: Compose) -> bool:
+    """Return whether the gateway sees the record that ends the alert `NoOffsiteBackup`."""
+    return OFFSITE in compose.run("exec", "-T", "gateway", "ls", "/cell/log").split()
 
 
 def _close_a_case(compose: Compose) -> str:
@@ -249,6 +316,20 @@ def _close_a_case(compose: Compose) -> str:
         department.stop()
     _check_archived(compose, case)
     return case
+
+
+def _cast_a_secret_ballot(compose: Compose) -> str:
+    """Vote as the demo's resident; return the vote's path."""
+    with closing(_client(compose)) as client:
+        token = client.post(f"{API}/sessions", {"login": "resident", "password": PASSWORD})["token"]
+        (vote,) = (
+            each for each in client.get(f"{API}/votes", token=token)["items"] if each["state"] == "open"
+        )
+        path = f"/votes/{vote['vote_id']}"
+        (right,) = client.get(f"{API}{path}/entitlements", token=token)["items"]
+        ballot = {"ballot_id": str(uuid4()), "choice": ["yes"], "nonce": secrets.token_hex(32)}
+        client.post(f"{API}{path}/ballots", ballot | {"entitlement_id": right["entitlement_id"]}, token=token)
+    return path
 
 
 def _check_archived(compose: Compose, case: str) -> None:

@@ -5,6 +5,7 @@ import secrets
 import shutil
 import subprocess
 import time
+from ipaddress import IPv4Address
 from pathlib import Path
 from typing import Any
 
@@ -44,8 +45,6 @@ class Compose:
         self.set(
             COMPOSE_PROJECT_NAME=f"qiaotou-test-{secrets.token_hex(3)}",
             QIAOTOU_IMAGE="qiaotou:test",
-            QIAOTOU_BACKUPS=str(self.backups),
-            QIAOTOU_KEYS=str(self.keys),
             QIAOTOU_DEPARTMENTS_BROKER=f"amqp://127.0.0.1:{self.ports['amqp']}",
         )
         self.change_passwords()
@@ -54,6 +53,19 @@ class Compose:
         """Change lines of `.env`."""
         self._settings |= settings
         (self.checkout / ".env").write_text("".join(f"{k}={v}\n" for k, v in self._settings.items()))
+
+    def back_up_to_folders(self) -> None:
+        """Name folders for the backups and their keys, in place of the volumes."""
+        self.set(QIAOTOU_BACKUPS=str(self.backups), QIAOTOU_KEYS=str(self.keys))
+
+    def remove_volumes(self, *names: str) -> None:
+        """Remove all containers, and these volumes."""
+        self.run("--profile=*", "down", "--remove-orphans")
+        volumes = [f"{self._settings['COMPOSE_PROJECT_NAME']}_{name}" for name in names]
+        if self._podman is None:
+            subprocess.run(["docker", "volume", "rm", *volumes], check=True)
+        else:
+            self._podman.remove_volumes(volumes)
 
     def change_passwords(self) -> None:
         self.set(POSTGRES_PASSWORD=secrets.token_hex(16), RABBITMQ_PASSWORD=secrets.token_hex(16))
@@ -69,6 +81,12 @@ class Compose:
     def read_configuration(self) -> Any:
         """Return the compose files as Compose has merged them, with the settings filled in."""
         return json.loads(self.run("--profile=*", "config", "--format=json"))
+
+    def find_host_address(self) -> str:
+        """Return this machine's address in the network of the running containers."""
+        routes = self.run("exec", "-T", "backup", "cat", "/proc/net/route").splitlines()
+        (router,) = (each[2] for each in map(str.split, routes) if each[1] == "00000000")
+        return str(IPv4Address(bytes.fromhex(router)[::-1]))
 
     def build(self) -> None:
         if self._podman is None:
@@ -93,9 +111,9 @@ class Compose:
 
     def remove(self) -> None:
         """Remove containers, volumes, and the backups, which belong to a container's user."""
-        self.run(
-            "run", "--rm", "--entrypoint=find", "restore", "/backups", "/keys", "-mindepth", "1", "-delete"
-        )
+        self.run("--profile=*", "down")
+        folders = ("/cell/backups", "/cell/backup-keys")
+        self.run("run", "--rm", "--entrypoint=find", "restore", *folders, "-mindepth", "1", "-delete")
         self.run("--profile=*", "down", "--volumes", "--remove-orphans")
 
     def _run(self, arguments: tuple[str, ...], typed: str) -> subprocess.CompletedProcess[str]:

@@ -9,7 +9,7 @@ import hashlib
 import os
 import shutil
 import subprocess
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
@@ -99,6 +99,9 @@ class Podman:
             self.build(context, first, {}, f"--target={target}", *(f"--tag={name}" for name in others))
         shutil.rmtree(context)
         built.touch()
+
+    def remove_volumes(self, names: Iterable[str]) -> None:
+        self._run_outside("podman", "volume", "rm", *names)
 
     def prune(self) -> None:
         """Remove the images that later builds have replaced."""

@@ -1,4 +1,5 @@
 import json
+import os
 import re
 import shutil
 import subprocess
@@ -6,11 +7,14 @@ from pathlib import Path
 
 import pytest
 import yaml
+from click.testing import CliRunner
 
 from gateway.operations.routes import RUNBOOK
 from gateway.operations.rules import RULES
 from gateway.web_client import DIST
-from ops.cell import REPOSITORY, SERVICES, Cell
+from ops.backup import local
+from ops.cell import BACKUP_KEYS, BACKUPS, COMPOSED, REPOSITORY, SERVICES, Cell
+from ops.commands.backup import commands as backup_command
 from ops.container import prepare
 from ops.errors import OperatorError
 from ops.process_counts import get_kind, list_names, read_counts
@@ -191,6 +195,18 @@ def test_the_image_has_the_programs_of_the_database_and_no_rights() -> None:
     assert [name for name, each in COMPOSE["services"].items() if "user" in each] == ["restore"]
 
 
+def test_backups_need_no_setting_and_a_restore_finds_all_that_they_use() -> None:
+    backup, restore = (COMPOSE["services"][name] for name in ("backup", "restore"))
+    assert "profiles" not in backup
+    assert set(backup["volumes"]) <= set(restore["volumes"])
+    image = (REPOSITORY / "Dockerfile").read_text(encoding="utf-8").split()
+    for name in (BACKUPS, BACKUP_KEYS):
+        assert any(each.endswith(f":-{name}}}:/cell/{name}") for each in backup["volumes"])
+        assert name in COMPOSE["volumes"]
+        # A new volume takes its owner from the image.
+        assert f"/cell/{name}" in image
+
+
 def test_a_cell_whose_restore_was_broken_off_is_not_prepared(tmp_path: Path) -> None:
     cell = Cell(tmp_path / "cell")
     cell.folder.mkdir(parents=True, exist_ok=True)
@@ -208,3 +224,22 @@ def test_a_mirror_with_a_login_is_refused_before_it_gets_into_the_image(tmp_path
     command = ["/bin/sh", "-ec", script, "use_mirror.sh", "https://li:secret@mirrors.example"]
     ran = subprocess.run(command, check=False, capture_output=True, text=True)
     assert (ran.returncode, "has a login" in ran.stderr, "secret" in ran.stderr) == (1, True, False)
+
+
+def test_a_container_without_the_volume_makes_no_backup_that_a_restore_would_miss(tmp_path: Path) -> None:
+    cell = Cell(tmp_path / "cell")
+    told = {COMPOSED: "1", "DATABASE_URL": "postgresql://postgres:secret@postgres.invalid/postgres"}
+    ran = CliRunner().invoke(backup_command, ["--cell", str(cell.folder)], env=told)
+    assert "docker compose exec backup" in str(ran.exception)
+    assert not (cell.folder / BACKUPS).exists()
+
+
+def test_expired_backups_leave_the_other_files_in_an_operators_folders(tmp_path: Path) -> None:
+    cell = Cell(tmp_path / "cell")
+    others = {"backups/before/manifest.json", "backup-keys/qiaotou-keys.json"}
+    for name in (*others, "backups/config", "backups/snapshots/1", "backup-keys/keys.json"):
+        (cell.folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (cell.folder / name).touch()
+    os.utime(cell.folder / "backups/snapshots", (0, 0))
+    local.retire(cell)
+    assert {str(each.relative_to(cell.folder)) for each in cell.folder.rglob("*") if each.is_file()} == others
