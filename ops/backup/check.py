@@ -16,7 +16,7 @@ import psycopg
 
 from chassis.crypto.sealing import ColumnRef, UnsealableError, Vault
 from gateway.backup_records import CHECKED
-from ops.backup import target
+from ops.backup import local, target
 from ops.backup.download import Download, download_backup
 from ops.backup.snapshots import Snapshot
 from ops.backup.staging import find_server
@@ -58,6 +58,9 @@ def check(cell: Cell, display: Display, *, scratch: Path) -> Checked:
             connection.open_repository().check()
         with download_backup(cell, connection, display, when=None, scratch=scratch) as backup:
             _check_keys(backup)
+            if local.find_cell(connection) is None:
+                # On another machine, a backup without media must not pass with those of the live cell.
+                (backup.folder / manifest.MEDIA_FOLDER).mkdir(exist_ok=True)
             with (
                 display.stage("Restoring into a scratch cell"),
                 _open_scratch_cell(cell, scratch / f"scratch-{cell.digest}") as copy,

@@ -23,7 +23,7 @@ _TAG = "qiaotou"
 _INCOMPLETE = 3
 _SKIPPED = re.compile(r"^error:|, skipping$|cannot be accessed")
 # The cell erases media while they are backed up.
-_ERASED = re.compile(r"\bmedia/.*no such file")
+_ERASED = re.compile(r"\bmedia/[^:]*: no such file")
 # SFTP has no code for a full disk, only one for any other failure.
 _FULL = re.compile(
     r"no space left|quota|SSH_FX_FAILURE|write .*: Failure|minimum free|storage.?full", re.IGNORECASE

@@ -10,8 +10,8 @@ from msgspec.structs import replace
 from ops.backup import places, target
 from ops.backup.places import Bucket, Folder, SftpFolder
 from ops.backup.restic import RESERVE, S3Access
-from ops.backup.target import KEYS, PASSWORD, POINTER, Connection, Pointer, Target
-from ops.cell import Cell
+from ops.backup.target import KEYS, PASSWORD, POINTER, VOTE_KEYS, Connection, Pointer, Target
+from ops.cell import BACKUP_KEYS, Cell
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.recovery import keys
@@ -66,6 +66,8 @@ def set_up(
         for name in (KEYS, POINTER):
             connection.key_place.put(work / name)
         target.save(cell, replace(connection.target, known_hosts=connection.known_hosts.read_text()))
+        # No backup updates the local key place from here on, so none would destroy a vote's key there.
+        Folder(cell.folder / BACKUP_KEYS).delete(VOTE_KEYS)
     if take_over:
         target.retire_original(cell, before)
     return _list_warnings(cell, wanted, before)

@@ -4,7 +4,7 @@ import shlex
 import shutil
 import tempfile
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import msgspec
@@ -144,7 +144,11 @@ def build_local(cell: Cell) -> Target:
 def is_on_own_disk(cell: Cell, address: str) -> bool:
     """Return whether a place would be lost with the cell's disk."""
     place = places.parse(address)
-    return isinstance(place, places.Folder) and place.path.stat().st_dev == cell.folder.stat().st_dev
+    try:
+        return isinstance(place, places.Folder) and place.path.stat().st_dev == cell.folder.stat().st_dev
+    except OSError:
+        # Whoever uses the place next says why it is away.
+        return False
 
 
 def save(cell: Cell, target: Target) -> None:
@@ -159,6 +163,15 @@ def is_copy(cell: Cell, target: Target) -> bool:
     return target.machine != _read_machine_id() or (
         original.exists() and not original.samefile(get_target_file(cell))
     )
+
+
+def is_displaced(cell: Cell, connection: Connection) -> bool:
+    """Return whether the cell backed up to this key place, just discovered, until another took over."""
+    with suppress(OperatorError):
+        own = load(cell)
+        is_same_place = bool(own.writer) and own.keys == str(connection.key_place)
+        return is_same_place and connection.read_pointer(connection.folder).writer != own.writer
+    return False
 
 
 def load_as_writer(cell: Cell) -> Target:
