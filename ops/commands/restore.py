@@ -1,4 +1,4 @@
-"""`./qiaotou restore`."""
+"""`./qiaotou restore`: finds the backup, and settles whether it becomes the live cell or a copy."""
 
 import shlex
 import sys
@@ -6,33 +6,33 @@ from pathlib import Path
 
 import click
 
-from chassis.local_time import SHANGHAI
 from ops import settings
-from ops.backup import local
+from ops.backup import local, target
 from ops.backup.download import download_backup
 from ops.backup.setup import set_up
 from ops.backup.target import KEYS, Connection
-from ops.cell import Cell, LostSecretsError
+from ops.cell import Cell
 from ops.cell_file import read_last_environment
 from ops.commands.backup_source import add_source_options, connect_to_source, scratch_option
 from ops.commands.common import (
     cell_option,
-    confirm,
     format_cell_option,
     format_up_command,
     interrupt_on_sigterm,
     is_confirmed,
 )
+from ops.commands.restore_data import (
+    check_outside_data_folders,
+    read_seal,
+    restore_data,
+    show_rollback_result,
+)
 from ops.errors import OperatorError
-from ops.recovery import access, keys, media, nameless, trial, vote_keys
+from ops.recovery import keys, manifest, trial
 from ops.recovery import restore as cell_restore
-from ops.recovery.manifest import Manifest
-from ops.recovery.rollback import RollbackResult
-from ops.runtime import period_keys
 from ops.runtime.backup_schedule import get_target_file
 from ops.runtime.display import Display
 from ops.runtime.hosts import check_all_stopped
-from ops.runtime.startup import delete_data, get_restore_marker, list_data_folders
 
 
 @click.command("restore")
@@ -94,7 +94,10 @@ def restore(
     else:
         with connect_to_source(folder, keys=keys, repository=repository, ssh_key=ssh_key) as connection:
             connection.fetch(connection.folder, KEYS)
-            job.choose_kind(connection.folder / KEYS, is_live=is_live, is_own=keys is None)
+            is_displaced = target.is_displaced(cell, connection)
+            job.choose_kind(
+                connection.folder / KEYS, is_live=is_live, is_own=keys is None, is_displaced=is_displaced
+            )
             source = ["--keys", str(connection.key_place)]
             source += ["--repository", repository] if repository else []
             source += ["--ssh-key", str(ssh_key.resolve())] if ssh_key else []
@@ -116,7 +119,7 @@ def _complete(cell: Cell, display: Display, keys_file: Path | None, *, is_live: 
         )
     check_all_stopped(cell, "A restore")
     with cell.locked("cell"):
-        _show_rollback_result(cell_restore.finish_external_restore(cell, display), display)
+        show_rollback_result(cell_restore.finish_external_restore(cell, display), display)
 
 
 class _Restoration:
@@ -129,14 +132,17 @@ class _Restoration:
         self._yes = yes
         self._is_trial = True
 
-    def choose_kind(self, keys_file: Path, *, is_live: bool | None, is_own: bool = False) -> None:
-        """Settle whether the result is the live cell or a copy, and check that the folder can take it."""
+    def choose_kind(
+        self, keys_file: Path, *, is_live: bool | None, is_own: bool = False, is_displaced: bool = False
+    ) -> None:
+        """Settle whether the result is the live cell or a copy, and check that the folder can take it.
+
+        A cell that `is_displaced` as the writer of these backups is not the live one any more.
+        """
         cell = self._cell
         if is_live is None and not cell.is_trial:
-            is_in_use = cell.has_data() or cell.known_mode is not None
-            is_live = is_in_use and (
-                is_own or _read_seal(cell) == keys.read(keys_file).secrets.get(keys.SEAL)
-            )
+            is_in_use = (cell.has_data() or cell.known_mode is not None) and not is_displaced
+            is_live = is_in_use and (is_own or read_seal(cell) == keys.read(keys_file).secrets.get(keys.SEAL))
             if not is_live and not self._yes and sys.stdin.isatty():
                 is_live = is_confirmed(
                     "Is this the district's live cell from now on? If not, it is a copy that sends nothing.",
@@ -160,16 +166,21 @@ class _Restoration:
             cell, connection, self._display, when=when, scratch=scratch, is_trial=self._is_trial
         ) as found:
             self.run(found.folder, found.keys_file, source=source, original=original)
-        if not (self._is_trial or original or get_target_file(cell).exists()):
+        if self._is_trial or original:
+            return
+        if not get_target_file(cell).exists() or target.is_displaced(cell, connection):
             self._take_over(connection)
 
     def run(self, out: Path, keys_file: Path, *, source: list[str], original: Path | None = None) -> None:
         """Restore the backup in `out`. `original` is the cell on this machine that has its media."""
         if self._is_trial:
+            # A mistyped path or the wrong keys must not turn an empty folder into a copy for good.
+            found = manifest.read(out)
+            keys.read(keys_file).for_backup(found).check(found)
             # First, so that an interrupted restore leaves no cell that sends.
             self._mark_as_trial(source, original)
         with trial.hide_live_settings(is_trial=self._is_trial):
-            _restore(
+            restore_data(
                 self._cell,
                 out,
                 keys_file,
@@ -221,87 +232,3 @@ class _Restoration:
         folder = self._cell.folder
         folders = [str(each.resolve()) for each in (folder / "elsewhere", folder) if each.exists()]
         return f"./qiaotou down{format_cell_option(folder)} && rm -rf {shlex.join(folders)}"
-
-
-def _read_seal(cell: Cell) -> str:
-    try:
-        return cell.secrets().get(keys.SEAL, "")
-    except LostSecretsError:
-        return ""
-
-
-def _restore(
-    cell: Cell,
-    out: Path,
-    keys_file: Path,
-    display: Display,
-    *,
-    replace: bool,
-    yes: bool,
-    live_media: Path | None,
-) -> None:
-    if replace:
-        # Before anything is deleted.
-        check_outside_data_folders(cell, out, keys_file)
-        found, _ = cell_restore.check_backup(cell, out, keys_file)
-        nameless.warn(found, keys_file, display)
-        if not cell.is_trial:
-            _warn_of_void_votes(found, keys_file, display, cell)
-        if not yes:
-            began = f"{found.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
-            confirm(
-                f"All data in {cell.folder} will be deleted and replaced by the backup of "
-                f"{began} (Beijing time). Everything entered since then will be lost. Continue?",
-                f"{cell.folder} 里的全部数据将被删除，换成 {began}（北京时间）的备份，"
-                "此后录入的内容都会丢失。要继续，请输入“是”或 y；直接回车是取消。",
-            )
-    with cell.locked("cell"):
-        # Going back in time must not bring back a setting that was removed, such as one that deletes media.
-        own_settings = settings.load_saved(cell) if replace and _is_own_backup(cell, found) else None
-        if own_settings is not None:
-            access.record_now(cell)
-        if replace:
-            kept = {"prometheus": own_settings is not None, "media": not media.is_in(out)}
-            delete_data(cell, keep=[name for name, is_kept in kept.items() if is_kept])
-            # Who was deleted, and access that has ended, must not come back with the backup.
-            left = period_keys.read_if_exists(cell)
-            cell.reset_identity()
-            period_keys.restore_from(cell, left)
-        restored = cell_restore.Restore(Cell(cell.folder), display).run(out, keys_file, live_media=live_media)
-        if own_settings is not None:
-            settings.keep_only(cell, own_settings)
-    began = f"{restored.manifest.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
-    display.print(f"Restored the backup of {began} (Beijing time).", f"已恢复到 {began}（北京时间）。")
-    _show_rollback_result(restored.rolled_back, display)
-    if restored.without_file:
-        display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
-
-
-def _is_own_backup(cell: Cell, backup: Manifest) -> bool:
-    """Return whether this cell made the backup, and is still intact."""
-    return backup.is_sealed_by(_read_seal(cell)) and not get_restore_marker(cell).exists()
-
-
-def check_outside_data_folders(cell: Cell, *paths: Path) -> None:
-    """Check that `--replace` would not delete any of these paths. Raises: OperatorError."""
-    for path in paths:
-        if any(path.resolve().is_relative_to(each.resolve()) for each in list_data_folders(cell)):
-            raise OperatorError(f"{path} would be deleted by --replace. Copy it to another place first.")
-
-
-def _warn_of_void_votes(found: Manifest, keys_file: Path, display: Display, cell: Cell | None = None) -> None:
-    if vote_keys.lacks_ballots(found, keys_file, cell):
-        display.warning(
-            f"What opens this backup's secret ballots is not beside {keys_file}. A restore without it makes "
-            "the secret votes void that were running.",
-            "密钥文件旁没有这次备份里无记名选票的密钥。缺了它，恢复后当时正在进行的无记名投票会作废。",
-        )
-
-
-def _show_rollback_result(done: RollbackResult, display: Display) -> None:
-    sent = ", ".join(f"{number} of {service}" for service, number in done.sent_again.items() if number)
-    display.print(f"The cell has started epoch {done.epoch}, by which its clients notice the restore.")
-    display.print(
-        f"Events that are sent again: {sent or 'none'}. Sessions that were ended: {done.sessions}.",
-        "数据已恢复，所有人都要重新登录。",
-    )

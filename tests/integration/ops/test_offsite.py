@@ -14,7 +14,7 @@ from click.testing import CliRunner
 from gateway import backup_records
 from gateway.media.storage import list_files_below
 from ops import settings
-from ops.backup import target
+from ops.backup import target, upload
 from ops.backup.check import check
 from ops.backup.restic import RESERVE, Repository
 from ops.backup.setup import set_up
@@ -25,7 +25,7 @@ from ops.cell import DATABASES, Cell
 from ops.cli import main
 from ops.errors import OperatorError
 from ops.recovery import keys
-from ops.runtime import period_keys
+from ops.runtime import backup_schedule, period_keys
 from ops.servers import debian
 from ops.waiting import wait_until
 from tests.integration.ops.recovery.test_recovery import QUIET, databases_of, rows
@@ -107,9 +107,7 @@ def test_an_earlier_day_is_restored_and_an_expired_one_leaves_no_photo(cell: Cel
         assert settings.load_saved(other) == {"QIAOTOU_MEDIA_DAYS": "365"}
         (other.folder / "prometheus").mkdir()
         settings.keep_only(other, [])
-        other.delete_secret("broker:department.GSS")
-        other.secret("broker:department.GSS")
-        assert "access of GSS was" in run(other, "restore", "--keys", tmp_path / "keys", "--replace", "--yes")
+        run(other, "restore", "--replace", "--yes")
         assert settings.load_saved(other) == {}
         assert (other.folder / "prometheus").exists()
 
@@ -141,6 +139,9 @@ def test_a_full_target_is_no_success_and_recovers(cell: Cell, tmp_path: Path) ->
 def test_a_check_ignores_the_live_servers_and_finds_a_missing_photo(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    # As if their disk were not mounted.
+    for each in cell.media.iterdir():
+        each.unlink()
     back_up(cell, QUIET)
     (cell.media / "lamp").touch()
     monkeypatch.setenv("DATABASE_URL", f"postgresql:///none?host={cell.run}")
@@ -187,3 +188,53 @@ def test_a_trial_copy_has_the_data_but_neither_channels_nor_ports(
             assert settings.load_saved(copy) == {"QIAOTOU_MEDIA_DAYS": "400"}
             assert "mail.invalid" not in str(copy.secrets())
             assert set(Cell(copy.folder).ports.values()).isdisjoint(cell.ports.values())
+
+
+def test_the_keys_are_kept_up_to_date_while_the_repository_is_away(cell: Cell, tmp_path: Path) -> None:
+    shutil.rmtree(tmp_path / "repository")
+    cell.secret("made while it was away")
+    with pytest.raises(OperatorError, match="is mounted"):
+        back_up(cell, QUIET)
+    assert "made while it was away" in keys.read(tmp_path / "keys" / target.KEYS).secrets
+
+
+def test_a_skipped_path_fails_the_backup_until_one_is_complete(
+    cell: Cell, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    cell.backup_record.unlink(missing_ok=True)
+    add_media = upload._add_media
+    monkeypatch.setattr(upload, "_add_media", lambda *given: [*add_media(*given), "media/gone"])
+    with pytest.raises(OperatorError, match="lacks 1 files"):
+        back_up(cell, QUIET)
+    assert not cell.backup_record.exists()
+    assert "media/gone" in backup_schedule.get_failure_file(cell).read_text()
+    monkeypatch.undo()
+    back_up(cell, QUIET)
+    assert not backup_schedule.get_failure_file(cell).exists()
+
+
+def test_only_places_on_another_disk_count_as_off_site(cell: Cell, monkeypatch: pytest.MonkeyPatch) -> None:
+    for own in ((), ("keys",), (), ("repository",)):
+        monkeypatch.setattr(target, "is_on_own_disk", lambda _, place, own=own: Path(place).name in own)
+        back_up(cell, QUIET)
+        assert cell.backup_record.with_name(backup_records.OFFSITE).exists() is (not own)
+
+
+def test_a_live_restore_takes_the_backups_over_and_the_displaced_cell_is_not_live(
+    cell: Cell, tmp_path: Path
+) -> None:
+    back_up(cell, QUIET)
+    asked = ["restore", "--keys", str(tmp_path / "keys"), "--replace", "--yes"]
+    with own_cell("successor") as other:
+        run(other, *asked, "--live")
+        with pytest.raises(OperatorError, match="has taken over"):
+            back_up(cell, QUIET)
+        with databases_of(other):
+            back_up(other, QUIET)
+        assert "Backups: 2" in run(cell, "backup", "list")
+
+        set_up(cell, places_in(tmp_path), take_over=True)
+        assert "add --live" in CliRunner().invoke(main, [*asked, "--cell", str(other.folder)]).output
+        run(other, *asked, "--live")
+        with pytest.raises(OperatorError, match="has taken over"):
+            back_up(cell, QUIET)

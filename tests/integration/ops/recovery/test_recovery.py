@@ -382,10 +382,10 @@ def test_the_rest_is_not_done_for_a_cell_that_runs_or_has_its_own_database(
 ) -> None:
     """Seen failing: with the servers remembered first: a running cell's commands go to others."""
     asked = ["--cell", str(elsewhere.folder), "--after-database", "--live"]
-    known = elsewhere.run / "servers.json"
-    known.write_text('{"AMQP_URI": "amqp://somewhere"}')
     with pytest.raises(OperatorError, match="add --live"):
         CliRunner().invoke(restore, asked[:-1], catch_exceptions=False)
+    known = elsewhere.run / "servers.json"
+    known.write_text('{"AMQP_URI": "amqp://somewhere"}')
     with pytest.raises(OperatorError, match="is not set"):
         CliRunner().invoke(restore, asked, catch_exceptions=False)
     monkeypatch.setenv("DATABASE_URL", "postgresql://somebody@somewhere/postgres")

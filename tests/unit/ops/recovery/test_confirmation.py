@@ -8,7 +8,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from ops.cli import main
-from ops.commands import restore as recovery
+from ops.commands import restore_data
 from ops.errors import OperatorError
 
 
@@ -28,11 +28,11 @@ def test_only_a_yes_deletes(
         raise OperatorError("Deleting.")
 
     found = SimpleNamespace(began_at=datetime(2027, 3, 2, 6, 30, tzinfo=UTC))
-    monkeypatch.setattr(recovery.cell_restore, "check_backup", lambda *_: (found, None))
-    monkeypatch.setattr(recovery.nameless, "warn", lambda *_: None)
-    monkeypatch.setattr(recovery, "_warn_of_void_votes", lambda *_: None)
-    monkeypatch.setattr(recovery, "_is_own_backup", lambda *_: False)
-    monkeypatch.setattr(recovery, "delete_data", delete)
+    monkeypatch.setattr(restore_data.cell_restore, "check_backup", lambda *_: (found, None))
+    monkeypatch.setattr(restore_data.nameless, "warn", lambda *_: None)
+    monkeypatch.setattr(restore_data, "_warn_of_void_votes", lambda *_: None)
+    monkeypatch.setattr(restore_data, "_is_own_backup", lambda *_: False)
+    monkeypatch.setattr(restore_data, "delete_data", delete)
     said = restore(tmp_path, answer).output
     assert "2027-03-02 14:30（北京时间）" in said
     assert "will be lost. Continue? [y/N]: " in said
