@@ -21,6 +21,7 @@ from tests.e2e.district import a_photo, eventually
 from tests.e2e.phone import handset
 from tests.support.cells import own_cell, runner
 from tests.support.outlines import zipped_shapefile
+from tests.support.sshd import sftp_server
 from tools.bench.generated.roster import make_roster
 
 pytestmark = pytest.mark.extended
@@ -156,8 +157,11 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
     page.get_by_role("heading", name="没有短信时").wait_for()
     check(page)
     press(page, "暂时不用短信")
-    page.get_by_text("还没有备份").wait_for()
-    new.run("backup", "setup", str(new.folder / "backup"), "--keys", str(new.folder / "backup keys"))
+    page.get_by_text("还没有存在别的机器上的备份。").wait_for()
+    with sftp_server(new.folder) as server:
+        far = f"{server}{new.folder}/far away"
+        access = ("--keys", f"{far}/keys", "--ssh-key", str(new.folder / "first"))
+        new.run("backup", "setup", f"{far}/repository", *access)
     page.get_by_text("共9步，已完成9步").wait_for()
     press(page, "回到总览")
     page.get_by_text(f"邀请单印的是本机地址 {new.base}").wait_for()

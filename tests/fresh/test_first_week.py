@@ -1,8 +1,9 @@
-"""The first week of a real district, as its administrator lives it: from `init` to somebody who leaves."""
+"""The first week of a real district, as its administrator lives it: from `init` to a restore."""
 
 import json
 import re
-from collections.abc import Callable, Iterator
+import shutil
+from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
@@ -12,10 +13,12 @@ import pytest
 import requests
 
 from chassis.local_time import SHANGHAI
+from ops.cell import BACKUP_KEYS, BACKUPS, Cell
 from ops.ports import pick_free
 from ops.runtime.department_settings import get_api_url
+from ops.servers.postgres import PostgresServer
 from tests.e2e.district import Document, Person, a_report, eventually
-from tests.support.cells import runner
+from tests.support.cells import own_cell, runner
 from tests.support.mailbox import Mailbox, mailbox
 from tests.support.nginx import nginx
 from tests.support.places import a_few_places
@@ -36,10 +39,13 @@ GRID = "c02-g90"
 class Week:
     """A real district behind TLS, its mail server and its provider of text messages."""
 
-    def __init__(self, base: str, run: Callable[..., str], box: Mailbox, provider: SmsProvider) -> None:
+    def __init__(
+        self, base: str, cell: Cell, settings: dict[str, str], box: Mailbox, provider: SmsProvider
+    ) -> None:
         self.base = f"{base}/api/v1"
-        self.run = run
+        self.cell, self.settings, self.run = cell, settings, runner(cell, settings)
         self.box, self.provider = box, provider
+        self.codes: list[str] = []
         self._document = Document()
         self._site = base
 
@@ -97,7 +103,7 @@ def week(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Week]:
             (tmp_path / "nginx").mkdir()
             with nginx(tmp_path / "nginx", get_api_url(cell), port=port) as server:
                 monkeypatch.setenv("REQUESTS_CA_BUNDLE", str(server.certificate))
-                yield Week(server.base, run, box, provider)
+                yield Week(server.base, cell, given, box, provider)
         finally:
             run("down")
             remove(folder)
@@ -109,7 +115,8 @@ def administrator_of(week: Week) -> Person:
     offered = week.post("/second-factor", login="admin", password=PASSWORD).json()
     code = pyotp.TOTP(offered["secret"]).now()
     accepted = week.post("/second-factor/accept", login="admin", password=PASSWORD, code=code).json()
-    return week.person(week.sign_in("admin", code=accepted["codes"][0]))
+    week.codes = accepted["codes"]
+    return week.person(week.sign_in("admin", code=week.codes.pop()))
 
 
 def a_resident(week: Week, clerk: Person) -> Person:
@@ -134,7 +141,7 @@ def reorganise(week: Week, administrator: Person) -> None:
         assert changed.status_code == 200, changed.text
 
 
-def test_the_first_week(week: Week, tmp_path: Path) -> None:
+def test_the_first_week(week: Week) -> None:
     administrator = administrator_of(week)
     reorganise(week, administrator)
     _, clerk = week.invite(administrator, "clerk.c02", roles=["clerk"], community="c02")
@@ -164,7 +171,8 @@ def test_the_first_week(week: Week, tmp_path: Path) -> None:
     assert closed.status_code == 200, closed.text
     assert week.sign_in("worker.old").json()["code"] == "wrong_credentials"
     successor = week.person(week.sign_in("worker.new"))
-    checked = successor.post(f"/cases/{case_id}/checks", {"evidence": [successor.photo()]})
+    proof = successor.photo()
+    checked = successor.post(f"/cases/{case_id}/checks", {"evidence": [proof]})
     assert checked.status_code == 200, checked.text
     rated = resident.post(
         f"/cases/{case_id}/visits/satisfied", {"resolved": True, "score": 5, "channel": "app"}
@@ -181,7 +189,37 @@ def test_the_first_week(week: Week, tmp_path: Path) -> None:
     assert week.sign_in("clerk.c02", NEW_PASSWORD).status_code == 201
     assert json.dumps(PASSWORD) not in week.box.letters[letters].as_string()
 
-    # The file of init still serves, although a department has been added since.
-    backup, keys = str(tmp_path / "backup"), str(tmp_path / "keys.json")
-    week.run("backup", backup, "--keys", keys)
-    assert "its seal holds" in " ".join(week.run("backup", backup, "--verify", "--keys", keys).split())
+    # Nobody has set up a backup, or asked for one.
+    eventually(week.cell.backup_record.exists, bool, 300)
+    week.run("backup")
+    look_at_a_copy(week, case_id, clerk_id)
+    shutil.rmtree(PostgresServer(week.cell).data)
+    assert "This is the live cell" in week.run("restore", "--replace", "--yes")
+    week.run("up", "--detach")
+    case = week.person(week.sign_in("dispatcher.1")).get(f"/cases/{case_id}").json()
+    assert case["number"] == rated.json()["number"]
+    assert week.person(week.sign_in("worker.new")).get(f"/media/{proof}").ok
+
+
+def look_at_a_copy(week: Week, case_id: str, clerk_id: str) -> None:
+    """Restore beside the live cell, from its shell and with no option; do there what sends messages."""
+
+    def count_sent() -> tuple[int, int]:
+        return len(week.box.letters), len(week.provider.asked)
+
+    with own_cell("copy") as cell:
+        run = runner(cell, week.settings)
+        run("restore", "--keys", str(week.cell.folder / BACKUP_KEYS))
+        # So that whatever arrives is the copy's.
+        week.run("down")
+        before = count_sent()
+        *_, command = run("up", "--detach").splitlines()
+        assert command.endswith(f"./qiaotou restore --replace --cell {week.cell.folder}")
+        copy = Week(get_api_url(cell), cell, week.settings, week.box, week.provider)
+        assert copy.person(copy.sign_in("dispatcher.1")).get(f"/cases/{case_id}").ok
+        copy.post("/sessions/codes", phone=PHONE)
+        administrator = copy.person(copy.sign_in("admin", code=week.codes.pop()))
+        administrator.post(f"/accounts/{clerk_id}/invitations", {"email": "clerk.c02@district.example"})
+        run("down")
+        assert count_sent() == before
+        assert not (cell.folder / BACKUPS).exists()

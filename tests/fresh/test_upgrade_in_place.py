@@ -20,11 +20,12 @@ import pytest
 from demo.departments import Departments
 from ops.cell import DATABASES, REPOSITORY
 from ops.runtime import auto_replies
+from ops.servers import debian
 from ops.servers.department_queues import DepartmentQueues
 from tests.e2e.conftest import District
 from tests.e2e.district import WORKER, a_report, eventually
 from tests.support import clock
-from tests.support.cells import own_cell
+from tests.support.cells import own_cell, start
 from tests.support.servers import connect
 
 pytestmark = pytest.mark.release
@@ -59,6 +60,7 @@ class Site:
     key: str
     receipt: dict[str, Any]
     vote: str
+    far: Path
 
     def count_orders(self) -> int:
         queue = DepartmentQueues(self.district.amqp()).fetch_states(["CGJ"])["CGJ"]
@@ -123,6 +125,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
     clone = tmp_path_factory.mktemp("clone")
     run(clone, "git", "clone", "--quiet", str(REPOSITORY), ".")
     run(clone, "git", "reset", "--hard", RELEASE)
+    debian.install_restic()
     with own_cell("upgraded") as cell:
         run(clone, "./qiaotou", "up", "--detach", "--cell", str(cell.folder))
         district = District(cell, tmp_path_factory.mktemp("photos"))
@@ -133,12 +136,20 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
         report = a_report(evidence=[worker.photo()])
         receipt = worker.post("/cases", report, key=key).json()
         (vote,) = district.person("committee-c02").get("/votes", state="open").json()["items"]
-        made = Site(clone, district, report, key, receipt, f"/votes/{vote['vote_id']}")
+        far = tmp_path_factory.mktemp("backups")
+        made = Site(clone, district, report, key, receipt, f"/votes/{vote['vote_id']}", far)
         cast(district, made.vote)
         with connect(district.amqp()) as connection:
             connection.channel().basic_publish(amqp.Message(b"not an event"), "", "dispatch.inbox.0")
         clock.drain(district, within_s=120)
         eventually(made.read_kept, all)
+        for arguments in (
+            ("backup", f"{far}/archives", "--keys", f"{far}/keys.json"),
+            ("offsite", "setup", f"{far}/repository", "--keys", f"{far}/keys"),
+        ):
+            run(clone, "./qiaotou", *arguments, "--cell", str(cell.folder))
+        for name in ("repository", "keys"):
+            (far / name).copy(far / f"{name}-then")
         yield made
 
 
@@ -158,6 +169,7 @@ def test_a_failing_migration_leaves_the_cell_running_as_before_on_the_old_code(s
     assert run(site.clone, "git", "rev-parse", "HEAD").stdout.startswith(RELEASE)
     assert (site.read_kept(), site.read_revisions()) == (kept, revisions)
     site.check_that_it_works()
+    assert site.district.pid("offsite")
     run(site.clone, "git", "checkout", "-")
     run(site.clone, "git", "reset", "--hard", "HEAD~")
 
@@ -181,3 +193,27 @@ def test_orders_ballots_and_parked_messages_outlast_the_upgrade(site: Site) -> N
         assert department.wait_for_order("CGJ", site.receipt["case_id"], 1, within_s=60)
     finally:
         department.stop()
+
+
+def test_the_backups_go_on_into_the_releases_repository(site: Site) -> None:
+    cell = site.district.cell
+    assert "offsite" not in site.district.supervisor.processes()
+    cell.backup_record.unlink()
+    eventually(cell.backup_record.exists, bool, 600)
+    now, then = (len([*site.far.glob(f"{each}/snapshots/*")]) for each in ("repository", "repository-then"))
+    assert now > then
+    run(site.clone, "./qiaotou", "backup", "check", "--cell", str(cell.folder))
+
+
+@pytest.mark.parametrize("form", ["archives", "restic"])
+def test_what_the_release_has_backed_up_is_restored(site: Site, tmp_path: Path, form: str) -> None:
+    arguments = {
+        "archives": (f"{site.far}/archives", "--keys", f"{site.far}/keys.json"),
+        "restic": ("--repository", f"{site.far}/repository-then", "--keys", f"{site.far}/keys-then"),
+    }[form]
+    with own_cell("restored") as cell:
+        run(site.clone, "./qiaotou", "restore", "--live", *arguments, "--cell", str(cell.folder))
+        start(cell, mode=cell.mode)
+        district = District(cell, tmp_path)
+        assert district.person(WORKER).get(f"/cases/{site.receipt['case_id']}").ok
+        assert district.person("resident").get(site.vote).json()["state"] == "open"
