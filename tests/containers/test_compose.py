@@ -213,7 +213,7 @@ def test_the_volumes_settings_and_backups_of_the_last_release_open(compose: Comp
     _wait_for_backup(compose)
     assert (compose.backups / "snapshots").exists()
 
-    compose.run("down", "--volumes")
+    compose.run("down", "--volumes", "--remove-orphans")
     keys = "/cell/backup-keys/qiaotou-keys.json"
     compose.run("run", "restore", f"/cell/backups/{old.name}", "--keys", keys, "--live")
     compose.up()
