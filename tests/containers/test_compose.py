@@ -217,7 +217,8 @@ def test_the_volumes_settings_and_backups_of_the_last_release_open(compose: Comp
     keys = "/cell/backup-keys/qiaotou-keys.json"
     compose.run("run", "restore", f"/cell/backups/{old.name}", "--keys", keys, "--live")
     compose.up()
-    _check_archived(compose, cases[0]["case_id"])
+    for case in cases:
+        _check_archived(compose, case["case_id"])
     _wait_for_backup(compose)
 
 
@@ -334,9 +335,9 @@ def _cast_a_secret_ballot(compose: Compose) -> str:
 
 def _check_archived(compose: Compose, case: str) -> None:
     assert _get(compose, "archivist", f"/cases/{case}")["state"] == "archived"
-    photo = _get(compose, "clerk-c01", f"/cases/{case}/evidence")["items"][0]
+    photo = _get(compose, "dispatcher", f"/cases/{case}/evidence")["items"][0]
     shown = requests.get(_base(compose) + photo["url"], timeout=60)
-    assert shown.content[:2] == b"\xff\xd8"
+    assert shown.content.startswith((b"\xff\xd8", b"%PDF"))
 
 
 def _unhealthy(compose: Compose) -> list[str]:
