@@ -192,7 +192,7 @@ services:
     healthcheck: { test: ["CMD", "wget", "-q", "--spider", "http://127.0.0.1:9090/-/healthy"], interval: 10s }
 
   grafana:
-    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/grafana/grafana:13.4.1
+    image: ${QIAOTOU_IMAGE_MIRROR:-docker.io}/grafana/grafana:13.3.1
     restart: unless-stopped
     ports: ["127.0.0.1:3000:3000"]
     environment:

@@ -25,7 +25,7 @@ _STAND_INS = {
     "python": ("library/python:3.14-slim-bookworm",),
     "rabbitmq": tuple(f"library/rabbitmq:{version}-management" for version in ("4.4", "4.3", "4.2")),
     "prometheus": ("prom/prometheus:v3.13.5", "prom/prometheus:v2.53.0"),
-    "grafana": ("grafana/grafana:13.4.1", "grafana/grafana:11.1.0"),
+    "grafana": ("grafana/grafana:13.3.1", "grafana/grafana:11.1.0"),
 }
 # podman's own limits are more than some machines allow. Version 4.3 swaps soft and hard ones.
 _LIMITS = ("nofile=16384:16384", "nproc=16384:16384")
