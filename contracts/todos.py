@@ -14,6 +14,7 @@ from contracts.vocabulary import Name
 
 # The law sets no limits; these are the system's own. A slip is corrected by its author alone.
 TO_CONFIRM_ENDING, TO_CORRECT_SLIP = timedelta(days=7), timedelta(days=1)
+TO_CORRECT_REPORT = timedelta(days=7)
 
 
 class TodoKind(StrEnum):
@@ -81,6 +82,8 @@ class TodoKind(StrEnum):
     COMMITTEE_ENDING = "committee_ending"  # 确认离任: the end of a post waits for a second person
     # The subject is a community.
     SEAT_ENDING = "seat_ending"  # the removal of supervisors or representatives waits for a second person
+    # The subject is a period, as `2026-4`, or `2026-0` for the year.
+    REPORT_CORRECTION = "report_correction"  # 更正居务报告: the ledger differs from the posted report
     # The operator's.
     SETUP = "setup"  # 开通: the checklist is unfinished
     VACANT_CENTRE = "vacant_centre"  # the subject is a community that has other staff, but no clerk

@@ -799,6 +799,9 @@ SENTENCES = {
     "the format of the video is not supported; record it with the phone's camera": (
         "不支持视频的编码，请用手机相机重新拍摄"
     ),
+    "this money was spent in that year; first record the right entry, or reverse the payments": (
+        "这笔钱当年已经支出，请先登记正确的那一笔，或者先冲正支出"
+    ),
     "the fund did not hold so much at the end of that year; check the day": (
         "那一年年底这项经费的余额不足，请核对日期"
     ),

@@ -413,6 +413,7 @@ fund_task: { zh: "委托事项", en: "Tasks of departments" }
 opening_balance: { zh: "年初", en: "Opening" }
 received: { zh: "收入", en: "Received" }
 paid: { zh: "支出", en: "Paid" }
+transferred: { zh: "区划调整划转", en: "Transferred" }
 closing_balance: { zh: "结余", en: "Balance" }
 promised: { zh: "{day}前应到{amount}元，已到{arrived}元", en: "{amount} promised by {day}, {arrived} arrived" }
 money_late: { zh: "经费超期", en: "The money is overdue" }
@@ -435,6 +436,7 @@ affairs_phone: { zh: "社区电话：", en: "The community’s phone: " }
 affairs_notes:
   zh: "常规案件不含矛盾纠纷、信访和当场解决的，保密的上报不计入社区。网格员上报办结率不含居民和热线的上报，按期办结率只算已结案或已超期的，满意率按回访和并案住户的评价计算；比率只舍不入。关爱和服务的数字很小时不写确数，以免看出是哪一户。"
   en: "Ordinary cases leave out disputes, petitions and matters settled on the spot, and confidential reports count for no community. The rates count grid workers’ cases, closed or overdue cases, and ratings with those of joined households, in that order, and are rounded down. Small counts of care are not exact, so that no household can be recognised."
+affairs_replaces: { zh: "这是更正版，取代{community}于{at}公示的版本。", en: "This replaces the report that {community} posted on {at}." }
 affairs_earlier: { zh: "更正前的版本，{at}公示", en: "An earlier version, posted on {at}" }
 affairs_withdrawn: { zh: "文字说明已撤下：{reason}", en: "The texts were withdrawn: {reason}" }
 affairs_ledger: { zh: "逐笔账目", en: "Every entry of the accounts" }
@@ -461,6 +463,7 @@ affairs_received: { zh: "收入", en: "Received" }
 affairs_paid_work: { zh: "日常工作支出", en: "Paid for daily work" }
 affairs_paid_party: { zh: "基层党建支出", en: "Paid for Party-building" }
 affairs_paid_task: { zh: "委托事项支出", en: "Paid for departments’ tasks" }
+affairs_transferred: { zh: "区划调整划转", en: "Transferred in a reorganisation" }
 affairs_closing: { zh: "期末结余", en: "Closing balance" }
 affairs_disputes: { zh: "纠纷（件）", en: "Disputes" }
 affairs_disputes_settled: { zh: "调解成功（件）", en: "Settled by agreement" }

@@ -234,9 +234,9 @@ def check_the_articles_figures(merger: Merger) -> None:
     held = {each["community"]: each["balance_fen"] for each in funds["items"]}
     assert held == dict.fromkeys(NEW, 110_000_00) | dict.fromkeys((*OLD, OFFICE), 0)
     assert sum(held.values()) == sum(moved.values()) == funds["received_fen"]
-    assert {merger.get("resident", f"/communities/{code}/accounts")["party_fen"] for code in NEW} == {
-        33_000_00
-    }
+    assert {
+        merger.get("resident", f"/communities/{code}/accounts")["funds"][1]["closing_fen"] for code in NEW
+    } == {33_000_00}
 
 
 def check_each_case_is_found_by_both_places(merger: Merger) -> None:

@@ -20,6 +20,7 @@ const ANSWERS: Record<string, object> = {
   '/reference/places': { items: PLACES },
   '/reference/departments': { items: [] },
   '/community-reports': { items: [] },
+  '/communities/c1/report-draft': { title: {}, first_day: '2012-07-01', last_day: '2012-09-30', sections: [] },
   '/figures/overview': { communities: [1, 38, 6].map((open, index) => ({ group: `c${index + 1}`, open })) },
   '/recurring-problems': { items: [{ problem_id: 'p', place: '南门', excerpt: '', case_ids: [1, 2, 3], recent: 2 }] },
 }
@@ -42,6 +43,15 @@ test('district staff begin in the busiest community, and then in the one that th
   await enter(first, 'c3')
   const second = show(Reports).page.querySelector('select')!
   await waitFor(() => expect(second.value).toBe('c3'))
+})
+
+test('a to-do opens the draft that corrects its period', async () => {
+  location.hash = '2012-3'
+  onTestFinished(() => void (location.hash = ''))
+  const { page } = show(Reports)
+  account.value = { roles: ['committee'], community: 'c1' } as typeof account.value
+  await waitFor(() => expect(page.textContent).toContain('公示更正版'))
+  expect(page.querySelector('select')!.selectedOptions[0]!.textContent).toContain('2012年第3季度')
 })
 
 test('the first recurring problem opens beside the list', async () => {

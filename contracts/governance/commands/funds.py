@@ -70,7 +70,7 @@ class ReturnMoney(GovernanceCommand[LedgerReceipt]):
 
 
 class ReverseEntry(GovernanceCommand[LedgerReceipt]):
-    """Cancel a wrong entry by an opposite one; both stay in the ledger."""
+    """Cancel a wrong entry by an opposite one of the same day; both stay in the ledger."""
 
     method: ClassVar[str] = "reverse_entry"
     command_id: UUID

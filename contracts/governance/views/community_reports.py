@@ -1,6 +1,8 @@
 """Views of a community's report 居务公开 for a quarter or a year."""
 
+from collections.abc import Sequence
 from datetime import date, datetime
+from decimal import Decimal
 from enum import StrEnum
 from typing import Annotated
 from uuid import UUID
@@ -64,11 +66,13 @@ class CommunityReport(msgspec.Struct, frozen=True, kw_only=True):
     """A posted report.
 
     The report is listed among the current notices until `posted_until`, and stays public afterwards. If it
-    has a `withdrawal_reason`, its texts have been removed.
+    has a `withdrawal_reason`, its texts have been removed. It `covers` its community and the dissolved ones
+    that this had taken over, and replaces their earlier reports for the period.
     """
 
     report_id: UUID
     community: str
+    covers: tuple[str, ...]
     year: int
     quarter: int
     content: ReportContent
@@ -106,3 +110,16 @@ class CivicSummary(msgspec.Struct, frozen=True, kw_only=True):
     counts: dict[str, int]
     decisions: tuple[ReportedDecision, ...]
     funds: tuple[FundStatement, ...]
+
+
+def format_money(funds: Sequence[FundStatement]) -> dict[str, str]:
+    """Return the amounts that a report prints, in yuan. A posted report that has others needs correcting."""
+    transferred = sum(each.transferred_fen for each in funds)
+    amounts_fen = {
+        "opening": sum(each.opening_fen for each in funds),
+        "received": sum(each.received_fen for each in funds),
+        **{f"paid_{each.fund}": each.paid_fen for each in funds},
+        **({"transferred": transferred} if transferred else {}),
+        "closing": sum(each.closing_fen for each in funds),
+    }
+    return {key: f"{Decimal(fen).scaleb(-2):,}" for key, fen in amounts_fen.items()}

@@ -32,12 +32,16 @@ class LedgerReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FundStatement(msgspec.Struct, frozen=True, kw_only=True):
-    """A fund in a year: opening + received - paid = closing."""
+    """A fund in a year: opening + received - paid + transferred = closing.
+
+    `transferred_fen` is what reorganisations have brought or, if it is negative, taken.
+    """
 
     fund: Fund
     opening_fen: int
     received_fen: int
     paid_fen: int
+    transferred_fen: int
     closing_fen: int
 
 
@@ -75,7 +79,7 @@ class LedgerLine(msgspec.Struct, frozen=True, kw_only=True):
 class Accounts(msgspec.Struct, frozen=True, kw_only=True):
     """A community's accounts for a year 居务公开, with a page of ledger lines, newest first.
 
-    `budget_fen` is the year's work budget, adjusted for reorganisations. `due_fen` is the task funding that
+    `budget_fen` is the work budget granted to it for the year. `due_fen` is the task funding that
     was due in the year or arrived early; `on_time_fen` is the part of it that arrived on time.
     """
 

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterator
 from datetime import timedelta
-from decimal import Decimal
 
 import msgspec
 
@@ -13,6 +12,7 @@ from contracts.governance.views.community_reports import (
     ReportLine,
     ReportSection,
     ReportSubject,
+    format_money,
 )
 from contracts.intake.queries import GetFigures, GetProcedureCounts
 from contracts.intake.views.figures import Figures, FigureView
@@ -39,7 +39,10 @@ def assemble_report(query: GetCivicSummary) -> ReportContent:
             _build_case_lines(figures, principal().list_with_predecessors(query.code))
         ),
         ReportSubject.DECISIONS: tuple(_build_decision_lines(civic)),
-        ReportSubject.MONEY: tuple(_build_money_lines(civic)),
+        ReportSubject.MONEY: tuple(
+            ReportLine(label=_format_label(key), value=_repeat_in_both_languages(yuan))
+            for key, yuan in format_money(civic.funds).items()
+        ),
         ReportSubject.DISPUTES: (
             _build_line("disputes", matters.disputes),
             _build_line("disputes_settled", matters.disputes_settled),
@@ -109,17 +112,6 @@ def _build_decision_lines(civic: CivicSummary) -> Iterator[ReportLine]:
         )
 
 
-def _build_money_lines(civic: CivicSummary) -> Iterator[ReportLine]:
-    """Return the report's lines about the community's funds, in yuan."""
-    amounts_fen = {
-        "opening": sum(each.opening_fen for each in civic.funds),
-        "received": sum(each.received_fen for each in civic.funds),
-        **{f"paid_{each.fund}": each.paid_fen for each in civic.funds},
-        "closing": sum(each.closing_fen for each in civic.funds),
-    }
-    return (_build_line(key, Decimal(fen).scaleb(-2)) for key, fen in amounts_fen.items())
-
-
 def _build_care_line(key: str, count: int) -> ReportLine:
     """Build a report line for a count of care work, showing a small count only as "fewer than" a limit.
 
@@ -130,7 +122,7 @@ def _build_care_line(key: str, count: int) -> ReportLine:
     return _build_line(key, count)
 
 
-def _build_line(key: str, number: int | Decimal) -> ReportLine:
+def _build_line(key: str, number: int) -> ReportLine:
     return ReportLine(label=_format_label(key), value=_repeat_in_both_languages(f"{number:,}"))
 
 

@@ -12,10 +12,7 @@ from contracts.governance.commands.community_reports import (
     SaveCommunityReport,
     WithdrawReportTexts,
 )
-from contracts.governance.views.community_reports import (
-    CommunityReport,
-    CommunityReportReceipt,
-)
+from contracts.governance.views.community_reports import CommunityReport, CommunityReportReceipt
 from contracts.vocabulary import Role
 from services.governance.authority import authorize, require_account
 from services.governance.community_report.report import (
@@ -46,6 +43,7 @@ def post_report(message: PostCommunityReport, uow: UnitOfWork) -> CommunityRepor
     posted = CommunityReport(
         report_id=message.report_id,
         community=message.code,
+        covers=tuple(uow.principal.list_with_predecessors(message.code)),
         year=message.year,
         quarter=message.quarter,
         content=replace_texts(message.content, validate_texts(message.texts)),

@@ -4,7 +4,7 @@ import sqlalchemy as sa
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import fetch_values
+from chassis.data.sql import Condition, fetch_values
 from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone
@@ -64,11 +64,18 @@ def get_civic_summary(database: Database, principal: Principal, query: GetCivicS
 
 
 def list_community_reports(database: Database, query: ListCommunityReports) -> CommunityReports:
-    """Return a community's posted reports, or all that are on display."""
+    """Return a community's posted reports with its heir's corrections of them, or all that are on display."""
     newest = Reports.select().order_by(report.c.posted_at.desc(), report.c.report_id)
     with database.reading() as connection:
+        condition: Condition
         if query.community:
-            condition = report.c.community == query.community
+            own = report.alias("own")
+            condition = sa.exists().where(
+                own.c.community == query.community,
+                own.c.community == sa.any_(report.c.covers),
+                own.c.year == report.c.year,
+                own.c.quarter == report.c.quarter,
+            )
         else:
             condition = report.c.posted_until > cell_now(connection)
         found = Reports.fetch(connection, newest.where(condition))

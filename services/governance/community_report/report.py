@@ -1,6 +1,6 @@
-"""The period of a report, its texts and its time on display. Pure."""
+"""The period of a report, its texts, its time on display and whether it still holds. Pure."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 
 import msgspec
@@ -10,10 +10,13 @@ from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Invalid
 from contracts.governance.views.community_reports import (
     MAX_TEXT_LENGTH,
+    CommunityReport,
     ReportContent,
     ReportSubject,
     ReportText,
+    format_money,
 )
+from contracts.governance.views.funds import FundStatement
 from services.wording import fit_text
 
 # 城市居民委员会组织法, article 34.
@@ -57,3 +60,18 @@ def replace_texts(content: ReportContent, texts: Mapping[ReportSubject, str]) ->
     return replace(
         content, sections=tuple(replace(each, text=texts.get(each.subject, "")) for each in content.sections)
     )
+
+
+def list_current(newest_first: Iterable[CommunityReport]) -> Iterator[CommunityReport]:
+    """Yield the reports that no later one of the same period covers."""
+    covered = set[tuple[str, int, int]]()
+    for each in newest_first:
+        if (each.community, each.year, each.quarter) not in covered:
+            yield each
+        covered.update((code, each.year, each.quarter) for code in each.covers)
+
+
+def shows_money(content: ReportContent, funds: Sequence[FundStatement]) -> bool:
+    """Return whether a report prints the amounts of these statements."""
+    lines = (line for each in content.sections if each.subject is ReportSubject.MONEY for line in each.lines)
+    return [each.value.en for each in lines] == list(format_money(funds).values())

@@ -3,7 +3,7 @@
 from uuid import UUID
 
 import sqlalchemy as sa
-from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
+from sqlalchemy.dialects.postgresql import ARRAY, JSONB, TIMESTAMP
 
 from chassis.data.table_store import TableStore
 from contracts.governance.views.community_reports import CommunityReport
@@ -27,6 +27,7 @@ report = sa.Table(
     metadata,
     sa.Column("report_id", sa.UUID, primary_key=True),
     sa.Column("community", sa.Text, nullable=False),
+    sa.Column("covers", ARRAY(sa.Text), nullable=False),
     sa.Column("year", sa.Integer, nullable=False),
     sa.Column("quarter", sa.Integer, nullable=False),
     sa.Column("content", JSONB, nullable=False),

@@ -103,7 +103,9 @@ def return_money(command: commands.ReturnMoney, uow: UnitOfWork) -> LedgerReceip
 def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerReceipt:
     """冲正: reverse a ledger entry. The district reverses budgets, the committee everything else.
 
-    Raises: NotFound, Conflict, NotEnoughMoney.
+    The reversal has the day of the entry.
+
+    Raises: NotFound, Conflict, NotEnoughMoney, Invalid.
     """
     uow.store(Ledger).lock()
     known = uow.store(Ledger).list_transfers(command.reverses)
@@ -115,12 +117,13 @@ def reverse_entry(command: commands.ReverseEntry, uow: UnitOfWork) -> LedgerRece
     changes: dict[str, Any] = {
         "entry_id": command.entry_id,
         "reverses": command.reverses,
-        "day": to_local_day(uow.now),
         "purpose": fit_text(command.reason, "reason", _MIN_TEXT_LENGTH, _MAX_TEXT_LENGTH),
         "made_by": require_account(uow.principal),
     }
     return _post_transfers(
-        [replace(each, giver=each.taker, taker=each.giver, **changes) for each in wrong], uow
+        [replace(each, giver=each.taker, taker=each.giver, **changes) for each in wrong],
+        uow,
+        is_inherited=wrong[0] not in known,
     )
 
 
@@ -191,15 +194,18 @@ def _build_transfer(
     )
 
 
-def _post_transfers(transfers: Sequence[Transfer], uow: UnitOfWork) -> LedgerReceipt:
+def _post_transfers(
+    transfers: Sequence[Transfer], uow: UnitOfWork, *, is_inherited: bool = False
+) -> LedgerReceipt:
     """Append transfers to the ledger, unless they overdraw a fund. Raises: NotEnoughMoney, Invalid."""
     books = uow.store(Ledger)
     givers, year = {each.giver for each in transfers}, transfers[0].day.year
     ledger.check_covered(books.read_balances(givers), transfers)
-    if year < to_local_day(uow.now).year:
-        ledger.check_covered_at_year_end(books.read_closing_balances(givers, year), transfers)
+    # An heir may have held nothing in the year of its predecessor's entry.
+    for past in () if is_inherited else range(year, to_local_day(uow.now).year):
+        ledger.check_covered_at_year_end(books.read_closing_balances(givers, past), transfers)
     for each in transfers:
-        books.append(each)
+        books.append(replace(each, recorded_at=uow.now))
     return LedgerReceipt(entry_id=transfers[0].entry_id)
 
 

@@ -1,7 +1,7 @@
 """Read-only queries on the ledger. A period runs from `since` up to, but not including, `until`."""
 
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, datetime
 from uuid import UUID
 
 import sqlalchemy as sa
@@ -19,13 +19,15 @@ FROM posting WHERE holder LIKE '%:%'
 # A reversal is subtracted from the side of the entry that it reverses.
 _STATEMENTS = sa.text("""
 SELECT fund, coalesce(sum(amount_fen) FILTER (WHERE day < :since), 0)::bigint AS opening_fen,
-       coalesce(sum(amount_fen) FILTER (WHERE in_period AND is_received), 0)::bigint AS received_fen,
-       coalesce(-sum(amount_fen) FILTER (WHERE in_period AND NOT is_received), 0)::bigint AS paid_fen,
+       coalesce(sum(amount_fen) FILTER (WHERE in_period AND side = 'received'), 0)::bigint AS received_fen,
+       coalesce(-sum(amount_fen) FILTER (WHERE in_period AND side = 'paid'), 0)::bigint AS paid_fen,
+       coalesce(sum(amount_fen) FILTER (WHERE in_period AND side = 'moved'), 0)::bigint AS transferred_fen,
        coalesce(sum(amount_fen) FILTER (WHERE day < :until), 0)::bigint AS closing_fen
 FROM unnest(ARRAY['work', 'party', 'task']) WITH ORDINALITY AS funds (fund, rank)
 LEFT JOIN (
     SELECT fund, day, amount_fen, day >= :since AND day < :until AS in_period,
-           (amount_fen > 0) = (reverses IS NULL) AS is_received
+           CASE WHEN kind = 'reorganisation' THEN 'moved'
+                WHEN kind IN ('budget', 'arrival') THEN 'received' ELSE 'paid' END AS side
     FROM posting WHERE holder = ANY(:communities) AND (other = holder OR other <> ALL(:communities))
 ) AS own USING (fund)
 GROUP BY fund, rank ORDER BY rank
@@ -75,10 +77,20 @@ def list_statements(
 ) -> tuple[FundStatement, ...]:
     """Return the statement of each fund for a period. Of several communities, it is their joint one.
 
-    What one of them has passed to another is neither received nor paid.
+    What one of them has passed to another is left out.
     """
     params = {"communities": list(communities), "since": since, "until": until}
     return tuple(fetch_values(connection, FundStatement, _STATEMENTS, params))
+
+
+def find_first_change(
+    connection: Connection, communities: Sequence[str], *, until: date, after: datetime
+) -> datetime:
+    """Return when money of a day before `until` was first recorded later than `after`, or else `after`."""
+    query = sa.select(sa.func.min(posting.c.recorded_at)).where(
+        equals_any(posting.c.holder, communities), posting.c.day < until, posting.c.recorded_at > after
+    )
+    return connection.scalar(query) or after
 
 
 def list_lines(
@@ -114,8 +126,4 @@ def _is_in_period(since: date, until: date) -> Condition:
 
 
 def _is_budget(since: date, until: date) -> Condition:
-    return sa.and_(
-        _is_in_period(since, until),
-        posting.c.kind.in_(("budget", "reorganisation")),
-        posting.c.fund != "task",
-    )
+    return sa.and_(_is_in_period(since, until), posting.c.kind == "budget")

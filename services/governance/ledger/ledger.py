@@ -5,8 +5,8 @@ outside the communities go negative, which shows where the money came from.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
-from datetime import date
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date, datetime
 from typing import NamedTuple
 from uuid import UUID
 
@@ -33,7 +33,8 @@ class Account(NamedTuple):
 class Transfer(msgspec.Struct, frozen=True, kw_only=True):
     """One line of a ledger entry.
 
-    If a reorganisation caused the transfer, `entry_id` is the reorganisation's id and `made_by` is None.
+    If a reorganisation caused the transfer, `entry_id` is the reorganisation's id and `made_by` and
+    `recorded_at` are None.
     """
 
     entry_id: UUID
@@ -50,6 +51,7 @@ class Transfer(msgspec.Struct, frozen=True, kw_only=True):
     document: str | None = None
     reverses: UUID | None = None
     made_by: UUID | None = None
+    recorded_at: datetime | None = None
 
 
 Balances = Counter[Account]
@@ -105,7 +107,7 @@ def check_covered(balances: Mapping[Account, int], transfers: Iterable[Transfer]
             raise NotEnoughMoney(fund=account.fund, balance_fen=balances.get(account, 0))
 
 
-def check_covered_at_year_end(closing: Mapping[Account, int], transfers: Iterable[Transfer]) -> None:
+def check_covered_at_year_end(closing: Mapping[Account, int], transfers: Sequence[Transfer]) -> None:
     """Check that transfers dated in a past year overdraw no balance at the end of that year.
 
     Raises: Invalid.
@@ -113,6 +115,11 @@ def check_covered_at_year_end(closing: Mapping[Account, int], transfers: Iterabl
     try:
         check_covered(closing, transfers)
     except NotEnoughMoney as error:
+        if transfers[0].reverses:
+            raise Invalid(
+                "this money was spent in that year; first record the right entry, or reverse the payments",
+                field="reverses",
+            ) from error
         raise Invalid(
             "the fund did not hold so much at the end of that year; check the day", field="day"
         ) from error

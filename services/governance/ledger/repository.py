@@ -32,9 +32,11 @@ ledger = sa.Table(
     sa.Column("document", sa.Text),
     sa.Column("reverses", sa.UUID),
     sa.Column("made_by", sa.UUID),
+    sa.Column("recorded_at", sa.TIMESTAMP(timezone=True)),
     *(sa.Index(f"ledger_by_{each}", each) for each in ("entry_id", "giver", "taker", "task_id", "reverses")),
 )
-# A view that has each transfer twice: as it is for its giver, and for its taker.
+# A view that has each transfer twice: as it is for its giver, and for its taker. It has a reversal on the
+# day and in the books of the entry that it reverses; an heir's is followed by a transfer between the two.
 posting = sa.table(
     "posting",
     sa.column("holder", sa.Text),
@@ -45,7 +47,7 @@ posting = sa.table(
 _ALONE = "SELECT pg_advisory_xact_lock(20120602)"
 _BALANCES = """
 SELECT holder, fund, task_id, sum(amount_fen)::bigint FROM posting WHERE holder = ANY(%(holders)s)
-AND position < ALL(SELECT position FROM ledger WHERE entry_id = %(before)s) GROUP BY 1, 2, 3
+AND position < ALL(SELECT position FROM posting WHERE entry_id = %(before)s) GROUP BY 1, 2, 3
 """
 _CLOSING = """
 SELECT holder, fund, task_id, sum(amount_fen)::bigint FROM posting

@@ -77,6 +77,7 @@ def test_a_corrected_report_is_one_notice_that_leads_to_both_versions(public: Ce
     path = "/communities/c02/reports?period=2012-3"
     assert opened(public, "/notices?lang=en").text.count(f"{path}&amp;lang=en") == 1
     assert opened(public, path).text.count("活动室换了灯") == 2
+    assert opened(public, f"{path}&lang=zh").text.count("这是更正版，取代") == 1
 
 
 def test_a_report_gives_the_phone_of_its_community(public: Cell) -> None:

@@ -21,7 +21,14 @@ CONTENT = views.ReportContent(
     ),
 )
 REPORT = views.CommunityReport(
-    report_id=_ID, community="c02", year=2012, quarter=3, content=CONTENT, posted_at=AT, posted_until=LATER
+    report_id=_ID,
+    community="c02",
+    covers=("c02",),
+    year=2012,
+    quarter=3,
+    content=CONTENT,
+    posted_at=AT,
+    posted_until=LATER,
 )
 SUMMARY = views.CivicSummary(
     since=_SINCE,
@@ -29,6 +36,15 @@ SUMMARY = views.CivicSummary(
     texts={_MONEY: "活动室换了灯。"},
     counts={"consultations": 2, "hearings": 1, "work_decided": 3, "work_done": 2},
     decisions=(views.ReportedDecision(kind="vote", title="加装电梯", state="certified"),),
-    funds=(FundStatement(fund=Fund.WORK, opening_fen=100, received_fen=700, paid_fen=250, closing_fen=550),),
+    funds=(
+        FundStatement(
+            fund=Fund.WORK,
+            opening_fen=100,
+            received_fen=700,
+            paid_fen=250,
+            transferred_fen=0,
+            closing_fen=550,
+        ),
+    ),
 )
 CARE = CareCounts(visits=40, promises=4, errands=None, help=0)

@@ -161,7 +161,12 @@ GOVERNANCE_ANSWERS = (
         on_time_fen=20_000,
         funds=(
             funds.FundStatement(
-                fund=funds.Fund.WORK, opening_fen=1, received_fen=5, paid_fen=2, closing_fen=4
+                fund=funds.Fund.WORK,
+                opening_fen=1,
+                received_fen=5,
+                paid_fen=2,
+                transferred_fen=0,
+                closing_fen=4,
             ),
         ),
         tasks=(funds.TaskMoney(arrived_fen=20_000, left_fen=0, late=True, paused=True, **_TASK),),

@@ -1,12 +1,12 @@
 """居务公开: what a report counts, who writes and posts it, and what stays public."""
 
-from datetime import date
+from datetime import date, timedelta
 from uuid import uuid4
 
 import pytest
 from msgspec.structs import replace
 
-from chassis.local_time import get_day_start
+from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import INHERITED
 from chassis.refusal import Forbidden, Invalid
 from contracts.governance.commands.community_reports import (
@@ -14,18 +14,22 @@ from contracts.governance.commands.community_reports import (
     SaveCommunityReport,
     WithdrawReportTexts,
 )
-from contracts.governance.commands.funds import GrantBudget
+from contracts.governance.commands.funds import GrantBudget, ReverseEntry
 from contracts.governance.commands.tasks import ProposeTask, ReportTaskDone
 from contracts.governance.queries import GetCivicSummary, GetOwnTask, ListCommunityReports
-from contracts.governance.views.community_reports import ReportSubject, ReportText
+from contracts.governance.views.community_reports import ReportLine, ReportSubject, ReportText, format_money
 from contracts.registry.commands.rounds import WriteEntry
 from contracts.registry.queries.rounds import GetCareCounts
 from contracts.registry.views.rounds import Met
-from contracts.vocabulary import Evidence, MediaKind
+from contracts.todo_queries import ListGovernanceTodos
+from contracts.todos import TodoKind
+from contracts.vocabulary import Evidence, MediaKind, Name
 from gateway.routes.governance import report_content
 from services.retention import delete_old
 from tests.contract.samples.community_reports import CONTENT
+from tests.integration.reorganisation.test_funds import payment
 from tests.integration.reorganisation.town import plan
+from tests.support.migrations import run_again
 
 COMMITTEE, CLERK = "committee-east", "clerk-east"
 
@@ -136,3 +140,79 @@ def test_drafts_and_the_reports_on_tasks_expire(town):
     assert left_after(29) == (True, True, True)
     assert left_after(2) == (False, True, True)
     assert left_after(700) == (False, False, False)
+
+
+def post(town, by, year, quarter=0):
+    """Post a report that has the money of its draft."""
+    period = {"code": town.who(by).scope["community"], "year": year, "quarter": quarter}
+    found = town.ask(GetCivicSummary(**period), by)
+    amounts = (Name(zh=each, en=each) for each in format_money(found.funds).values())
+    money = replace(CONTENT.sections[0], lines=tuple(ReportLine(label=each, value=each) for each in amounts))
+    content = replace(
+        CONTENT, first_day=found.since, last_day=found.until - timedelta(days=1), sections=(money,)
+    )
+    town.does(by, PostCommunityReport, report_id=uuid4(), content=content, **period)
+
+
+def to_correct(town, by=COMMITTEE):
+    found = town.ask(ListGovernanceTodos(kinds=(TodoKind.REPORT_CORRECTION,), limit=9), by).items
+    return {each.subject_id: (to_local_day(each.due_at) - town.today).days for each in found}
+
+
+def test_the_committee_is_asked_to_correct_each_report_whose_money_has_changed(town):
+    town.grant("east", 10_000)
+    town.wait(40)
+    wrong, paid_on = payment(5000), town.today
+    town.send(COMMITTEE, wrong)
+    town.wait(300)
+    for quarter in (0, 1, 2, 3):
+        post(town, COMMITTEE, 2030, quarter)
+    town.wait(10)
+    town.send(COMMITTEE, payment(1))
+    assert to_correct(town) == {}
+    town.does(COMMITTEE, ReverseEntry, entry_id=uuid4(), reverses=wrong.entry_id, reason="录错了")
+    assert to_correct(town) == {"2030-0": 7, "2030-2": 7, "2030-3": 7}
+    assert to_correct(town, "committee-west") == {}
+    post(town, COMMITTEE, 2030, 2)
+    assert to_correct(town).keys() == {"2030-0", "2030-3"}
+    town.send(COMMITTEE, payment(500, day=paid_on))
+    assert to_correct(town).keys() == {"2030-0", "2030-2", "2030-3"}
+
+
+def test_the_heirs_report_replaces_the_one_that_its_reversal_has_outdated(town):
+    town.grant("east", 10_000)
+    wrong, paid_on = payment(5000), town.today
+    town.send(COMMITTEE, wrong)
+    town.wait(365)
+    for each in (COMMITTEE, "committee-west"):
+        post(town, each, 2030)
+    town.reorganise(plan(ended={"east": "west"}))
+    heir = replace(town.who("committee-west"), scope={"community": "west", INHERITED: "east"})
+    assert to_correct(town, heir) == {}
+    town.does(heir, ReverseEntry, entry_id=uuid4(), reverses=wrong.entry_id, reason="录错了")
+    town.send(heir, payment(500, day=paid_on))
+    assert to_correct(town, heir) == {"2030-0": 7}
+    assert town.ask(GetCivicSummary(code="west", year=2030), heir).funds[0].paid_fen == 500
+    post(town, heir, 2030)
+    assert to_correct(town, heir) == {}
+    assert [each.community for each in town.ask(ListCommunityReports(community="east")).items] == [
+        "west",
+        "east",
+    ]
+
+
+def test_a_stored_report_covers_the_communities_that_had_been_taken_over_by_then(town):
+    town.grant("east", 10_000)
+    post(town, "committee-west", 2030)
+    town.reorganise(plan(ended={"east": "west"}))
+    heir = replace(town.who("committee-west"), scope={"community": "west", INHERITED: "east"})
+    post(town, heir, 2030)
+    with town.databases["governance"].engine.begin() as connection:
+        connection.exec_driver_sql("ALTER TABLE community_report DROP covers")
+        connection.exec_driver_sql("ALTER TABLE ledger DROP recorded_at CASCADE")
+        connection.exec_driver_sql("CREATE VIEW posting AS SELECT 1")
+    run_again(
+        town.databases["governance"], "services.governance.migrations.versions.0064_periods_of_reversals"
+    )
+    found = town.ask(ListCommunityReports(community="west")).items
+    assert ([each.covers for each in found], to_correct(town, heir)) == ([("west", "east"), ("west",)], {})

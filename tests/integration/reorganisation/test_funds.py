@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.local_time import get_day_start
-from chassis.principal import WINDOW
+from chassis.principal import INHERITED, WINDOW
 from chassis.refusal import Forbidden
 from contracts.governance.commands import funds as asks
 from contracts.governance.commands.tasks import ProposeTask
@@ -235,3 +235,37 @@ def test_only_its_own_committee_moves_the_money_of_a_task(town):
             "not_found",
         }
         town.does(COMMITTEE, command, **fields())
+
+
+def test_a_stored_reversal_of_january_counts_in_the_december_of_its_entry(town):
+    town.grant("east", 1000)
+    town.send(COMMITTEE, payment(600))
+    town.wait(365)
+    with town.databases["governance"].engine.begin() as connection:
+        connection.exec_driver_sql("""
+            INSERT INTO ledger (entry_id, day, kind, giver, taker, fund, amount_fen, to_person, reverses)
+            SELECT gen_random_uuid(), '2031-01-05', kind, taker, giver, fund, amount_fen, false, entry_id
+            FROM ledger WHERE kind = 'spending'
+        """)
+    years = [town.ask(GetAccounts(code="east", year=each)) for each in (2030, 2031)]
+    assert [(each.funds[0].paid_fen, len(each.items)) for each in years] == [(0, 4), (0, 0)]
+
+
+def test_a_reversal_does_not_overdraw_the_year_of_its_entry(town):
+    granted = UUID(town.grant("east", 1000)["entry_id"])
+    town.send(COMMITTEE, payment(600))
+    town.wait(365)
+    town.grant("east", 1000)
+    answer = town.tries("dispatcher", asks.ReverseEntry, entry_id=uuid4(), reverses=granted, reason="录错了")
+    assert (answer["code"], answer["fields"]) == ("invalid", {"field": "reverses"})
+
+
+def test_the_heir_reverses_an_arrival_of_the_year_before_the_merger(town):
+    wrong = UUID(arrival(town, a_task(town), 50_000)["entry_id"])
+    town.wait(365)
+    town.reorganise(plan(ended={"east": "west"}))
+    heir = replace(town.who("committee-west"), scope={"community": "west", INHERITED: "east"})
+    town.does(heir, asks.ReverseEntry, entry_id=uuid4(), reverses=wrong, reason="录错了")
+    assert {closing(town, code, year=year)["task"] for code in ("east", "west") for year in (2030, 2031)} == {
+        0
+    }

@@ -39,7 +39,7 @@ import { areaOfCase } from '../../incident/caseArea'
 import type { Page as Loader } from '../../router/router'
 import { hasRole } from '../../session/session'
 import { words } from '../../words/words'
-import type { t } from './words'
+import { t } from './words'
 
 export type Chip = keyof typeof t.chips
 
@@ -165,6 +165,12 @@ export const KINDS: Record<TodoKind, Kind> = {
     icon: ListChecks,
     chip: 'decisions',
     page: () => (hasRole('dispatcher') ? '/desk/organisation#committees' : '/desk/decisions'),
+  },
+  report_correction: {
+    icon: FileText,
+    chip: 'decisions',
+    page: within('/desk/public-reports#'),
+    facts: todo => [t.period(todo.subject_id.split('-'))],
   },
   setup: { icon: ListChecks, chip: 'setup', page: at('/desk/setup') },
   vacant_centre: { icon: Users, chip: 'setup', page: at('/accounts') },

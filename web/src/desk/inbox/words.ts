@@ -26,6 +26,7 @@ const zh = {
   resemblesDanger: '措辞像险情',
   urged: '已催办',
   heldBy: (name: string): string => `${name}正在办理`,
+  period: ([year, quarter]: string[]): string => (quarter === '0' ? `${year}年全年` : `${year}年第${quarter}季度`),
   notHome: (n: number): string => `${n}人敲门没人在`,
   counts: {
     visit: n => `${n}次未接通`,
@@ -171,6 +172,11 @@ const zh = {
       what: '一名居委会成员的职务终止已登记，须由另一人核对确认。是您登记的，请督促同事或监督委员会办理。',
       action: '去核对',
     },
+    report_correction: {
+      name: '更正居务报告',
+      what: '报告公示后，账目有冲正或补记，经费数字已经对不上。请核对后公示更正版。',
+      action: '打开报告',
+    },
     seat_ending: {
       name: '确认名单变动',
       what: '更换监督委员会成员或移出居民代表，须由登记人以外的人确认。',
@@ -213,6 +219,7 @@ const en: typeof zh = {
   resemblesDanger: 'Reads like a danger',
   urged: 'Urged',
   heldBy: name => `${name} is working on it`,
+  period: ([year, quarter]) => (quarter === '0' ? `${year}, whole year` : `${year}, quarter ${quarter}`),
   notHome: n => `Did not open: ${n}`,
   counts: {
     visit: n => `Unanswered calls: ${n}`,
@@ -425,6 +432,11 @@ const en: typeof zh = {
       name: 'End of a post',
       what: 'The end of a committee member’s post waits for a second person. If you recorded it, ask a colleague or a supervisor.',
       action: 'Check it',
+    },
+    report_correction: {
+      name: 'Correct a report',
+      what: 'The money in a posted report differs from the ledger, after a reversal or a backdated entry. Check it and post a correction.',
+      action: 'Open the report',
     },
     seat_ending: {
       name: 'End of a seat',

@@ -23,6 +23,7 @@ const { supervised } = defineProps<{
 
 const YEARS_BACK = 5
 const PAGE_SIZE = 50
+const COLUMNS = ['opening_fen', 'received_fen', 'paid_fen', 'transferred_fen', 'closing_fen'] as const
 const thisYear = Number(localDay().slice(0, 4))
 const year = ref(thisYear)
 const browsed = useBrowsedCommunity()
@@ -36,6 +37,9 @@ const ledgerUrl = () =>
   url(`/communities/{code}/${ledgerEndpoint.value}`, { code: communityCode.value }, { year: year.value })
 const ledgerQuery = useListQuery(ledgerUrl, PAGE_SIZE)
 const ledger = ledgerQuery.data
+const columns = computed(() =>
+  COLUMNS.filter(column => column !== 'transferred_fen' || ledger.value?.funds.some(each => each[column])),
+)
 const { openStep, sendStep } = useStepDialog()
 
 const amountField = (fen?: number): Field<'amount_fen'> => ({
@@ -172,18 +176,16 @@ const describeLine = (line: LedgerLine): string =>
               <thead>
                 <tr>
                   <th>{{ t.fund }}</th>
-                  <th v-for="heading in t.statement" :key="heading" class="number">{{ heading }}</th>
+                  <th v-for="column in columns" :key="column" class="number">
+                    {{ t.statement[COLUMNS.indexOf(column)] }}
+                  </th>
                 </tr>
               </thead>
               <tbody>
                 <tr v-for="fund in ledger.funds" :key="fund.fund">
                   <th scope="row">{{ t.funds[fund.fund] }}</th>
-                  <td
-                    v-for="(fen, index) in [fund.opening_fen, fund.received_fen, fund.paid_fen, fund.closing_fen]"
-                    :key="index"
-                    class="number"
-                  >
-                    {{ formatYuan(fen) }}
+                  <td v-for="column in columns" :key="column" class="number">
+                    {{ formatYuan(fund[column]) }}
                   </td>
                 </tr>
               </tbody>

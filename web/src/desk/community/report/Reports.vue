@@ -10,19 +10,20 @@ import Listing from '../../../ui/Listing.vue'
 import { nameOf } from '../../../words/words'
 import { useBrowsedCommunity } from '../../browsedCommunity'
 import Draft from './Draft.vue'
-import { lastFinished, periodKey, periodsUntil } from './periods'
+import { lastFinished, periodIn, periodKey, periodsUntil } from './periods'
 import Posted from './Posted.vue'
 import { t } from './words'
 
 // 居务公开: a community's draft for a period, beside what it has posted. Inspectors see only the latter.
 
-const period = ref(lastFinished(localDay()))
+const toCorrect = periodIn(location.hash)
+const period = ref(toCorrect ?? lastFinished(localDay()))
 const code = useBrowsedCommunity()
 const postedQuery = useQuery(() =>
   code.value ? url('/community-reports', { community: code.value }) : '/community-reports',
 )
 const posted = computed(() => postedQuery.data.value?.items ?? [])
-const periods = computed(() => periodsUntil(localDay(), posted.value))
+const periods = computed(() => periodsUntil(localDay(), [...posted.value, period.value]))
 const latestFor = (key: string) => posted.value.find(each => periodKey(each) === key)
 const postedHeading = ref<HTMLElement>()
 
@@ -50,7 +51,7 @@ async function onPosted() {
       :key="periodKey(period)"
       :code="code"
       :period="period"
-      :is-correction="!!latestFor(periodKey(period))"
+      :is-correction="[...posted, toCorrect].some(each => each && periodKey(each) === periodKey(period))"
       @posted="onPosted"
     />
     <section class="stack">

@@ -7,6 +7,12 @@ export interface Period {
 /** Return a period as it stands in the public page's address. */
 export const periodKey = ({ year, quarter }: Period): string => `${year}-${quarter}`
 
+/** Return the period that a to-do has put into the address, as `#2026-4`. */
+export function periodIn(hash: string): Period | undefined {
+  const found = /^#(20\d\d)-([0-4])$/.exec(hash)
+  return found ? { year: Number(found[1]), quarter: Number(found[2]) } : undefined
+}
+
 const periodOn = (day: string): Period => ({
   year: Number(day.slice(0, 4)),
   quarter: Math.ceil(Number(day.slice(5, 7)) / 3),
