@@ -189,3 +189,33 @@ test('the ticked rows take a key from the open one', async () => {
   await pressKeys('y')
   expect([list.current(), list.texts('.ticked')]).toEqual(['a', []])
 })
+
+async function changeKind(world: World, list: ReturnType<typeof showTodos>) {
+  world.todos = [todo('a', 'hearing')]
+  const asked = list.received.length
+  refreshAll()
+  await waitUntil(() => list.received.length > asked)
+}
+
+test('the pane follows when its row changes kind, and a key for the old pane does nothing', async () => {
+  const world = topics('a')
+  const list = showTodos(Inbox, world)
+  await waitUntil(() => list.page.querySelector('textarea'))
+  await changeKind(world, list)
+  await waitUntil(() => list.page.querySelector('a[href="/desk/decisions#hearing-a"].main'))
+  await pressKeys('Enter')
+  expect(location.pathname + location.hash).toBe('/desk#all/a')
+})
+
+test('a pane with typed words says that its row has changed kind, and follows once they are gone', async () => {
+  const world = topics('a')
+  const list = showTodos(Inbox, world)
+  const field = await waitUntil(() => list.page.querySelector('textarea'))
+  field.value = '写了一半'
+  field.dispatchEvent(new Event('input', { bubbles: true }))
+  await changeKind(world, list)
+  await waitFor(() => expect(list.page.textContent).toContain('这一件已变为'))
+  expect(list.page.querySelector('textarea')).toBe(field)
+  field.value = ''
+  await waitFor(() => expect(list.page.querySelector('textarea')).toBeNull())
+})

@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { Plus } from '@lucide/vue'
-import { computed, defineAsyncComponent, ref } from 'vue'
+import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import type { StaffAccount } from '../../api/types'
 import { useChoice } from '../../router/choice'
+import { useNow } from '../../time/clock'
 import Chips from '../../ui/Chips.vue'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { toOptions } from '../../ui/options'
@@ -19,6 +20,8 @@ import { ACCOUNT_FILTERS, workplaceName, loadPlaces, loadStaff, formatRoles, sta
 
 /** Selected in place of an account id to open the staff file. */
 const STAFF_FILE_KEY = 'file'
+/** Changes of accounts are not pushed. */
+const REFRESH_MS = 15_000
 const StaffFile = defineAsyncComponent(() => import('../staffing/StaffFile.vue'))
 
 const search = ref('')
@@ -59,6 +62,7 @@ function statusLabel({ state, signed_in: hasSignedIn, mail }: StaffAccount): str
 
 const load = () => loading.run(() => Promise.all([loadStaff(), loadPlaces()]))
 void load()
+watch(useNow(REFRESH_MS), () => document.hidden || load())
 </script>
 
 <template>

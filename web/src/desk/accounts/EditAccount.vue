@@ -14,7 +14,10 @@ const emit = defineEmits<{ done: [] }>()
 
 const form = useForm({
   draft: `edit-account ${props.account.account_id}`,
-  initial: { display_name: props.account.display_name, appointments: props.account.appointments as AppointmentGiven[] },
+  initial: () => ({
+    display_name: props.account.display_name,
+    appointments: props.account.appointments as AppointmentGiven[],
+  }),
   // An old draft must not bring back a role that has since been revoked.
   unsaved: ['appointments'],
 })

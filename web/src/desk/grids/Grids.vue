@@ -14,6 +14,7 @@ import Listing from '../../ui/Listing.vue'
 import SearchField from '../../ui/SearchField.vue'
 import Sheet from '../../ui/Sheet.vue'
 import { nameOf } from '../../words/words'
+import { useChosenRow } from '../chosenRow'
 import Frame from '../Frame.vue'
 import StandInForm from './StandInForm.vue'
 import { t } from './words'
@@ -28,7 +29,7 @@ const searchText = ref('')
 /** A community or a street. Empty for the whole district. */
 const selectedArea = ref(account.value?.community ?? '')
 const onlyVacant = ref(false)
-const gridToCover = ref<GridView>()
+const gridToCover = useChosenRow(() => allGrids.value, 'code')
 const notice = ref('')
 const searchField = ref<InstanceType<typeof SearchField>>()
 useKeys([{ keys: ['f'], name: () => t.find, handler: () => searchField.value?.$el.focus() }])

@@ -7,6 +7,7 @@ import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import KeyScope from '../../ui/KeyScope.vue'
 import Frame from '../Frame.vue'
+import { useFollowing } from './following'
 import { KINDS, pageOf } from './kinds'
 import LinkPane from './LinkPane.vue'
 import { componentOf } from './panes'
@@ -38,6 +39,7 @@ const isAllDone = computed(() => !list.totalOf('all').waiting && !list.missing.l
 const hasBulkAction = computed(() => inbox.ticks.todos.some(todo => KINDS[todo.kind].bulk))
 
 const detail = ref<HTMLElement>()
+const noteInput = useFollowing(inbox, detail)
 /** The focus follows, so that Enter acts on the matter and not on its row. */
 function openRow(key: string) {
   inbox.open(key, wideScreen.matches ? undefined : 'pushState')
@@ -58,13 +60,17 @@ const onDone = (message?: string, link?: Notice['link']) => inbox.finish(message
         <template #tools><slot name="tools" /></template>
         <template #mark="{ todo }"><slot name="mark" :todo="todo" /></template>
       </TodoList>
-      <div ref="detail" class="detail" tabindex="-1">
+      <div ref="detail" class="detail" tabindex="-1" @input="noteInput">
         <template v-if="inbox.current">
           <button type="button" class="button plain back unprinted" @click="inbox.open(undefined)">
             <ChevronLeft />
             {{ t.title }}
           </button>
           <p v-if="inbox.isCurrentGone" class="gone unprinted" role="status">{{ t.gone }}</p>
+          <p v-else-if="inbox.changed" class="gone unprinted" role="status">
+            {{ t.changedTo(t.kinds[inbox.changed.kind].name) }}
+            <button type="button" class="button plain" @click="inbox.follow(false)">{{ t.showChanged }}</button>
+          </p>
           <div class="pane">
             <KeyScope :off="inbox.isFresh || hasBulkAction">
               <slot name="pane">

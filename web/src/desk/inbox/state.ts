@@ -6,6 +6,7 @@ import { STEP_TAKEN } from '../../steps/taken'
 import { usePause } from '../../ui/pause'
 import { findOwnPage, readPlace, rememberedLimit, writePlace, type ChosenChip, type Place } from './address'
 import { provideTodoCount } from './count'
+import { KINDS } from './kinds'
 import { PAGE_SIZE, useList, type RowSource } from './list'
 import { useTicks } from './ticks'
 
@@ -35,6 +36,10 @@ function createState(source?: RowSource) {
   let position = 0
   const indexOf = (key: string | undefined): number => list.rows.findIndex(row => row.key === key)
   const isCurrentGone = computed(() => !!current.value && indexOf(current.value.key) < 0)
+  /** The open row as it is listed, while that has another kind than its pane shows. */
+  const changed = computed(() =>
+    list.rows.find(row => row.key === current.value?.key && row.kind !== current.value.kind),
+  )
   const ticks = useTicks(
     () => list.rows,
     () => current.value,
@@ -123,13 +128,25 @@ function createState(source?: RowSource) {
     void findOwnPage(place).then(page => wanted === place && location.hash === hash && navigate(page, 'replaceState'))
   }
 
+  /** Show the open row's present kind. If that needs another pane, wait while this one `holdsInput`. */
+  function follow(holdsInput: boolean): void {
+    if (!changed.value) return
+    const [before, after] = [current.value!, changed.value].map(({ kind }) =>
+      kind === source?.kind ? source : KINDS[kind].pane,
+    )
+    if (before !== after && holdsInput) return
+    current.value = changed.value
+    remember()
+    // Whoever has just taken a step in a pane that stays goes straight on to the next.
+    if (before !== after || !ownStep.value) markFresh()
+  }
+
   /** Bring the open row up to date with the list, or open the one that is due. */
   function settle(): void {
     const index = indexOf(current.value?.key)
     if (index >= 0) {
       position = index
-      // Another kind has another pane, which would drop what is being typed.
-      if (list.rows[index]!.kind === current.value!.kind) current.value = list.rows[index]
+      if (!changed.value) current.value = list.rows[index]
     }
     if (current.value || !list.isSettled) return
     if (wanted) openWanted(wanted)
@@ -174,6 +191,8 @@ function createState(source?: RowSource) {
     chip: computed({ get: () => chip.value, set: choose }),
     current,
     isCurrentGone,
+    changed,
+    follow,
     isFresh,
     markFresh,
     notice,

@@ -57,6 +57,8 @@ const zh = {
   noneHere: '这里没有待办',
   showAll: '查看全部待办',
   gone: '这一件已不在待办里，可能已经办完。',
+  changedTo: (kind: string): string => `这一件已变为“${kind}”。你正在填写，所以页面还没有切换。`,
+  showChanged: '现在切换',
 
   next: '下一件',
   previous: '上一件',
@@ -250,6 +252,8 @@ const en: typeof zh = {
   noneHere: 'Nothing waits here',
   showAll: 'Show everything',
   gone: 'This has left your list. It may be done already.',
+  changedTo: kind => `This has changed to “${kind}”. The page waits while you are typing.`,
+  showChanged: 'Switch now',
 
   next: 'Next',
   previous: 'Previous',

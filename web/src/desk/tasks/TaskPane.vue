@@ -25,12 +25,12 @@ const reportStep = useStepTaken()
 const LAST_STEPS: TaskStep[] = ['reportDone', 'dispute', 'rule']
 
 void readNames()
-const forDistrict = todo.kind === 'task_dispute'
-const query = useQuery(() => (forDistrict ? '/tasks/disputed' : '/tasks/own'))
+const forDistrict = computed(() => todo.kind === 'task_dispute')
+const query = useQuery(() => (forDistrict.value ? '/tasks/disputed' : '/tasks/own'))
 const entryList = useQuery(() => '/tasks/entry-list').data
 const task = computed(() => query.data.value?.items.find(({ task_id: id }) => id === todo.subject_id))
 const item = computed(() => entryList.value?.items.find(({ code }) => code === task.value?.item))
-const steps = computed(() => (task.value ? stepsOf(task.value, forDistrict) : []))
+const steps = computed(() => (task.value ? stepsOf(task.value, forDistrict.value) : []))
 const step = ref<TaskStep>()
 
 function onDone() {

@@ -31,20 +31,25 @@ const steps = computed(() => {
   const view = pane.value?.view
   return view ? (STEPS[todo.kind] ?? []).filter(each => allows(view, each)) : []
 })
-if (STEPS[todo.kind])
-  useKeys([
-    {
-      keys: ['enter'],
-      name: () => inboxWords.kinds[todo.kind].name,
-      handler: () => (step.value ||= steps.value[0] ?? ''),
-    },
-  ])
+useKeys(() =>
+  STEPS[todo.kind]
+    ? [
+        {
+          keys: ['enter'],
+          name: () => inboxWords.kinds[todo.kind].name,
+          handler: () => (step.value ||= steps.value[0] ?? ''),
+        },
+      ]
+    : [],
+)
 
 let sentAt = -Infinity
 const noteSending = () => (sentAt = performance.now())
 watch(
   () => inbox.list.rows.some(row => row.key === todo.key && row.kind === todo.kind),
   isListed => !isListed && performance.now() - sentAt < OWN_CHANGE_MS && emit('done'),
+  // Before the pane follows its row to another kind.
+  { flush: 'sync' },
 )
 </script>
 

@@ -2,10 +2,10 @@
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import type { CallerToAsk } from '../../api/types'
 import { t } from '../../case/outcome/words'
 import { hasRole } from '../../session/session'
 import { formatDateTime } from '../../time/format'
+import { useChosenRow } from '../chosenRow'
 
 /** The callers of the incident `main` who have not said whether it is fixed. */
 const props = defineProps<{ main: string }>()
@@ -22,7 +22,7 @@ const data = computed(() => query?.data.value)
 watch(data, page => {
   if (page && !page.total) offset.value = 0
 })
-const selected = ref<CallerToAsk>()
+const selected = useChosenRow(() => data.value?.items, 'number')
 const notice = ref('')
 
 function onDone(fixed: boolean | null) {

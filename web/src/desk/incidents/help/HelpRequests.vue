@@ -1,5 +1,4 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue'
 import type { HelpRequestView } from '../../../api/types'
 import CallInDanger from '../../../case/centre/CallInDanger.vue'
 import { hasRole } from '../../../session/session'
@@ -7,15 +6,16 @@ import { isPast } from '../../../time/clock'
 import { formatDateTime } from '../../../time/format'
 import Sheet from '../../../ui/Sheet.vue'
 import Tag from '../../../ui/Tag.vue'
+import { useChosenRow } from '../../chosenRow'
 import { formatBuilding } from '../labels'
 import HelpForm from './HelpForm.vue'
 import { t } from './words'
 
 /** An incident's homes that need help, with what the dispatchers have done for each. */
-defineProps<{ requests: readonly HelpRequestView[] }>()
+const props = defineProps<{ requests: readonly HelpRequestView[] }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const chosen = shallowRef<HelpRequestView>()
+const chosen = useChosenRow(() => props.requests, 'case_id')
 const placeOf = ({ address, grid, building }: HelpRequestView) => address || formatBuilding(grid, building)
 
 function finish() {

@@ -1,0 +1,34 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { h, ref, type SetupContext } from 'vue'
+import Accounts from '../src/desk/accounts/Accounts.vue'
+import { useChosenRow } from '../src/desk/chosenRow'
+import { mount, newPage } from './pages'
+import { fakeServer, json } from './server'
+import { waitFor } from './waiting'
+
+vi.mock('../src/desk/Frame.vue', () => ({
+  default: (_: object, { slots }: SetupContext) => h('div', slots.default!()),
+}))
+afterEach(() => vi.useRealTimers())
+
+test('the list of accounts shows what a colleague has changed', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const account = { account_id: 'one', login: 'zs', display_name: '张三', roles: [], appointments: [], state: 'active' }
+  fakeServer(({ path }) => json({ items: path.startsWith('/accounts?') ? [account] : [], next_cursor: null }))
+  const page = newPage()
+  mount(page, Accounts)
+  await waitFor(() => expect(page.textContent).toContain('张三'))
+  account.display_name = '张珊'
+  vi.advanceTimersByTime(15_000)
+  await waitFor(() => expect(page.textContent).toContain('张珊'))
+})
+
+test('a chosen row follows its list, and stays as it last was when it leaves', () => {
+  const rows = ref([{ id: 'a', text: 'old' }])
+  const chosen = useChosenRow(() => rows.value, 'id')
+  chosen.value = rows.value[0]
+  for (const next of [[{ id: 'a', text: 'new' }], []]) {
+    rows.value = next
+    expect(chosen.value?.text).toBe('new')
+  }
+})
