@@ -17,7 +17,7 @@ from contracts.vocabulary import DeliveryChannel
 from services.notify.delivery import repository
 from services.notify.delivery.deceased import find_deceased
 from services.notify.delivery.repository import DueDelivery, Reaches
-from services.notify.message.kinds import KINDS, Kind
+from services.notify.message.kinds import KINDS, ORDER_REMINDERS, Kind
 from services.notify.message.repository import load_subjects
 from services.notify.message.secrecy import SecretsSince, load_confidential_since
 from services.notify.message.timing import (
@@ -37,6 +37,8 @@ from services.notify.texts.subject import CaseSubject
 BATCH_SIZE = 500
 _IDS = UUID("5c1f6f0a-3a52-4b8e-9d63-0f0c8a8f2f10")
 DAILY = "daily"
+# More would not fit into a message of WeCom.
+_LISTED_REMINDERS = 10
 
 
 def save_reach(event: ReachChanged, uow: UnitOfWork) -> None:
@@ -56,7 +58,7 @@ def hand_over(database: Database) -> int:
             if is_full:
                 # The last person may have more, and the news of a day are one message.
                 due = [each for each in due if each.person != due[-1].person] or due
-            notices = _process_due(due, uow) if due else []
+            notices = _process_due(_add_waiting_reminders(due, uow), uow) if due else []
             if notices:
                 batch = str(uuid7())
                 event = NoticesDue(notices=tuple(notices))
@@ -64,6 +66,18 @@ def hand_over(database: Database) -> int:
         total += len(notices)
         if not is_full:
             return total
+
+
+def _add_waiting_reminders(due: list[DueDelivery], uow: UnitOfWork) -> list[DueDelivery]:
+    """Add the other reminders of whoever is sent one, so that they go early and none is held back."""
+    reminders = (each for each in due if each.template in ORDER_REMINDERS and not each.is_repeat)
+    people = {each.person for each in reminders if _list_channels_to_try(each)}
+    known = {(each.event_id, each.person) for each in due}
+    return due + [
+        each._replace(due_at=min(each.due_at, uow.now))
+        for each in (repository.lock_unsent(uow.connection, people, ORDER_REMINDERS) if people else ())
+        if (each.event_id, each.person) not in known
+    ]
 
 
 def _process_due(due: list[DueDelivery], uow: UnitOfWork) -> list[Notice]:
@@ -111,16 +125,21 @@ def _build_notices(
     categories: Mapping[str, Category],
     secrets: SecretsSince,
 ) -> Iterator[Notice]:
-    """Yield a notice for each delivery, combining those that belong in a daily digest."""
+    """Yield a notice for each delivery, combining a daily digest, and the reminders of orders."""
     daily: dict[UUID, list[Notice]] = defaultdict(list)
+    reminders: dict[tuple[object, ...], list[Notice]] = defaultdict(list)
     for each in due:
         kind = _get_message_kind(each)
         notice = _build_notice(each, kind, subjects.get(each.case_id), categories.get(each.category or ""))
         notice = replace(notice, secret_since=secrets.get((each.person, each.case_id)))
         if kind is Kind.OPTIONAL and each.preference.daily:
             daily[each.person].append(notice)
+        elif each.template in ORDER_REMINDERS:
+            reminders[each.person, each.is_repeat, notice.secret_since].append(notice)
         else:
             yield notice
+    for notices in reminders.values():
+        yield notices[0] if len(notices) == 1 else _combine_reminders(notices)
     for notices in daily.values():
         yield notices[0] if len(notices) == 1 else _build_daily_digest(notices)
 
@@ -157,6 +176,22 @@ def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
     if due.vote_id is not None:
         return f"/votes/{due.vote_id}"
     return "/orders" if template.startswith("order.") else f"/cases/{due.case_id}"
+
+
+def _combine_reminders(notices: list[Notice]) -> Notice:
+    """Combine reminders under the gravest one, whose template the channels have approved already."""
+    listed = sorted(notices, key=lambda each: (ORDER_REMINDERS.index(each.template), each.notice_id))
+    first, count = listed[0], len(listed)
+    alike = len({each.number for each in listed if each.template == first.template})
+    del listed[_LISTED_REMINDERS:]
+    return replace(
+        first,
+        subject_zh=f"{first.subject_zh}等{alike}件" if first.subject_zh and alike > 1 else first.subject_zh,
+        text_zh="\n".join([f"{count}条催办提醒，请查看待办。", *(each.text_zh for each in listed)]),
+        text_en="\n".join(
+            [f"{count} reminders; please see your to-dos.", *(each.text_en for each in listed)]
+        ),
+    )
 
 
 def _build_daily_digest(notices: list[Notice]) -> Notice:

@@ -54,8 +54,7 @@ FROM json_to_recordset(%(rows)s::json) AS told (person_id uuid, version integer,
 ON CONFLICT (person) DO UPDATE SET version = EXCLUDED.version, channels = EXCLUDED.channels
 WHERE reach.version < EXCLUDED.version
 """
-# Everything for a person comes together, since the news of a day are one message.
-_LOCK_DUE = """
+_DELIVERIES = """
 SELECT planned.event_id, planned.person, planned.due_at, message.template, message.case_id, message.number,
     message.category, message.at, message.vote_id, message.figures, message.read_at IS NOT NULL,
     planned.is_repeat, reach.channels, preference.channels, preference.optional, preference.daily
@@ -63,8 +62,15 @@ FROM planned_delivery AS planned
 LEFT JOIN message USING (event_id, person)
 LEFT JOIN reach USING (person)
 LEFT JOIN preference USING (person)
+"""
+# Everything for a person comes together, since the news of a day are one message.
+_LOCK_DUE = f"""{_DELIVERIES}
 WHERE planned.send_at <= %(now)s
 ORDER BY planned.send_at, planned.person, planned.event_id LIMIT %(limit)s FOR UPDATE OF planned SKIP LOCKED
+"""
+_LOCK_UNSENT = f"""{_DELIVERIES}
+WHERE planned.person = ANY(%(people)s) AND message.template = ANY(%(templates)s) AND NOT planned.is_repeat
+FOR UPDATE OF planned SKIP LOCKED
 """
 _DONE = """
 DELETE FROM planned_delivery AS planned
@@ -116,6 +122,14 @@ class DueDelivery(NamedTuple):
 def lock_due(connection: Connection, *, now: datetime, limit: int) -> list[DueDelivery]:
     """Lock and return the deliveries that are due."""
     return [_to_delivery(row) for row in direct.rows(connection, _LOCK_DUE, {"now": now, "limit": limit})]
+
+
+def lock_unsent(
+    connection: Connection, people: Iterable[UUID], templates: Iterable[str]
+) -> list[DueDelivery]:
+    """Lock and return some people's first deliveries of some templates, whether or not they are due."""
+    wanted = {"people": list(people), "templates": list(map(str, templates))}
+    return [_to_delivery(row) for row in direct.rows(connection, _LOCK_UNSENT, wanted)]
 
 
 def finish(connection: Connection, done: Iterable[DueDelivery]) -> None:

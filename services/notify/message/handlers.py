@@ -28,6 +28,7 @@ from services.notify.message.repository import (
 )
 from services.notify.message.rules import RULES, NotifiedEvent, list_required_relations, needs_followers
 from services.notify.message.threads import ReadThreads
+from services.notify.message.unit_reminders import gather_reminders
 from services.notify.reference.relations import Relation
 from services.notify.reference.repository import Addressees
 from services.notify.texts.subject import read_subject_change
@@ -47,7 +48,7 @@ def notify_recipients(event: NotifiedEvent, uow: UnitOfWork) -> None:
     if isinstance(event, CaseEvent) and (subject := read_subject_change(event)) is not None:
         uow.store(Subjects).append(subject)
     outgoing = uow.store(Outgoing)
-    caused = build_notes(event, people, _update_followers(event, uow))
+    caused = gather_reminders(build_notes(event, people, _update_followers(event, uow)), event, uow)
     messages = [NewMessage(event_id, note) for note in skip_repeats(caused, uow)]
     if isinstance(event, WorkOrderRecalled):
         messages += build_continuing_messages(event, people)

@@ -176,6 +176,20 @@ KINDS: dict[AnyTemplate, Kind] = {
     MatterTemplate.MEDIATION_BROKEN: Kind.OPTIONAL,
 }
 
+# A unit's staff are sent these as one message, under the first template that it contains.
+ORDER_REMINDERS = (
+    Template.ORDER_OVERDUE,
+    Template.ORDER_OFFERED_AGAIN,
+    Template.SUPERVISION_OVERDUE,
+    Template.CITY_OVERDUE,
+    Template.ORDER_URGED_BY_INSPECTOR,
+    Template.ORDER_URGED_BY_CENTRE,
+    Template.ORDER_URGED,
+    Template.SUPERVISION_DUE_SOON,
+    Template.CITY_DUE_SOON,
+    Template.ORDER_DUE_SOON,
+)
+
 # They say that a life may be in danger.
 DANGERS = frozenset(
     {Template.REPORTED_DANGER, *(each for each, kind in KINDS.items() if kind is Kind.URGENT)}

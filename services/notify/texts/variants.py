@@ -16,6 +16,8 @@ from services.notify.texts import procedures
 from services.notify.texts.templates import CATALOGUE, Template
 
 _DUE = "due_at_s"
+# How many later reminders about the same unit a message stands for.
+MORE = "more"
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 
 # By the template and the name of a figure that the message has.
@@ -36,6 +38,13 @@ VARIANTS: dict[tuple[Template, str], Text] = {
         "Reopened: case {subject} is not solved yet. Please read why, and complete your part on time.",
         "重新办理：案件{subject}仍未解决，由贵单位协办。请查看原因，按时办结。",
     ),
+    **{
+        (template, intake.AbsenceNews.ALARM_REPEATED): Text(
+            "Danger to life: the resident of case {subject} has missed another check-in. Go now.",
+            "危及生命：案件{subject}的居民又一次没有报平安，需要立即上门。",
+        )
+        for template in (Template.DANGER, Template.DANGER_ORDER)
+    },
     (Template.ORDER_EXTENDED, _DUE): Text(
         "Case {subject} has been extended; please complete it by {due}.",
         "案件{subject}准予延期，请在{due}前办结。",
@@ -65,6 +74,8 @@ def extract_figures(event: object) -> dict[str, int] | None:
 def _extract_details(event: object) -> dict[str, int] | None:
     if isinstance(event, intake.CaseProceeded) and event.news == intake.CONCLUSION_CORRECTED:
         return {event.news: 1}
+    if isinstance(event, intake.CaseAbsenceNoted) and event.news is intake.AbsenceNews.ALARM_REPEATED:
+        return {event.news.value: 1}
     if isinstance(event, dispatch.WorkOrderOffered) and (Template.ORDER_OFFERED, event.reason) in VARIANTS:
         return {event.reason.value: event.cycle}
     if isinstance(
@@ -87,6 +98,11 @@ def render(template: Template, subject: Text, figures: Mapping[str, int | str], 
     variants = (VARIANTS[template, name] for name in figures if (template, name) in VARIANTS)
     usual = next(variants, CATALOGUE[template])
     text = procedures.reword(usual, template, figures, is_named=is_named)
+    if more := figures.get(MORE):
+        text = Text(
+            f"{text.en} Further reminders about this unit: {more}. The orders are in your to-dos.",
+            f"{text.zh}该单位另有{more}条同类提醒，工单都在待办里。",
+        )
     due = format_moment(datetime.fromtimestamp(int(figures.get(_DUE, 0)), UTC))
     return Text(
         text.en.format(subject=subject.en, due=due.en), text.zh.format(subject=subject.zh, due=due.zh)

@@ -22,7 +22,7 @@ from contracts.notify.queries import GetNotifications, PreviewTexts
 from contracts.notify.views import NotificationSettings
 from contracts.procedures import CaseAudience, Restriction
 from contracts.registry.events import AccountOpened, PersonChanged, PersonDeleted, Reach, ReachChanged
-from contracts.vocabulary import DeliveryChannel, Role
+from contracts.vocabulary import Card, DeliveryChannel, Role
 from services.notify.delivery import handlers, preferences
 from services.notify.message.queries import preview_texts
 from services.notify.service import COMMANDS, EVENTS
@@ -346,3 +346,43 @@ def test_a_notice_says_when_its_confidential_report_was_made(
     hear(database, ("intake", reported), ANSWERED)
     at("12:02")
     assert {each.secret_since for each in handed_over(database)} == {AT if confidential else None}
+
+
+def remind(database: Database, kind: type, number: int, **fields: Any) -> None:
+    fact = a_fact(kind, case_id=UUID(int=500 + number), number=f"QT-2026-{number:06}", **fields)
+    EVENTS.process(database, [an_event(fact, subject=str(uuid4()), sequence=1, source="dispatch")])
+
+
+def test_reminders_of_orders_are_sent_as_one_and_a_danger_does_not_wait(
+    database: Database, at: Clock
+) -> None:
+    hear(database, *(("registry", each) for each in ACCOUNTS))
+    reach(database, OFFICER, WECHAT, SMS)
+    remind(database, dispatch.WorkOrderCardShown, 1, card=Card.YELLOW, party="CGJ")
+    with database.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE cell_clock SET ahead = ahead + interval '30 s'"))
+    remind(database, dispatch.WorkOrderCardShown, 2, card=Card.RED, party="CGJ")
+    remind(database, dispatch.WorkOrderOfferedAgain, 3)
+    remind(database, dispatch.WorkOrderOfferedAgain, 4, danger=True)
+    (danger,) = handed_over(database)
+    assert danger.urgent
+    with database.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE cell_clock SET ahead = ahead + interval '31 s'"))
+    _, one = handed_over(database)
+    assert (one.template, one.mandatory, one.path) == ("order.overdue", True, "/orders")
+    assert [line[:2] for line in one.text_zh.splitlines()] == ["3条", "红牌", "催签", "黄牌"]
+    at("12:19")
+    _, _, repeat = handed_over(database)
+    assert (repeat.notice_id, repeat.channels) == (one.notice_id, (SMS,))
+
+
+def test_the_centre_has_one_unread_reminder_for_each_unit(database: Database) -> None:
+    hear(database, *(("registry", each) for each in ACCOUNTS))
+    for number, department in enumerate(["AAA", "AAA", "BBB", "AAA"]):
+        remind(database, dispatch.WorkOrderOfferedAgain, number, department=department, at=AT)
+    other, first = messages(database, DISPATCHER).items
+    assert ("另有2条" in first.text_zh, "另有" in other.text_zh) == (True, False)
+    mark(database, first.message_id, by=DISPATCHER)
+    remind(database, dispatch.WorkOrderOfferedAgain, 5, department="AAA")
+    remind(database, dispatch.WorkOrderOfferedAgain, 6, department="AAA", danger=True)
+    assert len(messages(database, DISPATCHER).items) == 4
