@@ -12,6 +12,7 @@ from contracts.registry import events as registry
 ALL: tuple[type[Payload], ...] = (
     *registry.ALL,
     *intake.ALL,
+    intake.AlarmJoined,
     intake.WeekSummed,
     IncidentChanged,
     IncidentTold,

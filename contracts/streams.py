@@ -10,6 +10,7 @@ STREAMS: dict[str, tuple[str, ...]] = {
         "governance.roll.#",
         "governance.election.#",
         "governance.courtyard.#",
+        "intake.alarm.#",
         "intake.announcement.#",
         "intake.approval.#",
         "intake.incident.#",

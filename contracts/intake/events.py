@@ -76,6 +76,7 @@ class AbsenceNews(StrEnum):
     MEDIATOR_LEFT = "mediator_left"  # the member of staff no longer works for the lead
     ALARM_ANSWERED = "alarm_answered"  # the person of a watch's alarm is said to be well or away
     ALARM_STANDS = "alarm_stands"  # that was taken back, or the watch has ended without a sign of life
+    ALARM_REPEATED = "alarm_repeated"  # another check-in was missed
 
 
 class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
@@ -694,6 +695,15 @@ ALL = (
     CaseClosed,
     CaseArchived,
 )
+
+
+class AlarmJoined(msgspec.Struct, frozen=True, kw_only=True):
+    """A watch's missed check-in was added to its open case `case_id`, so no case has the id `unused_id`."""
+
+    type: ClassVar[str] = "intake.alarm.joined.v1"
+    commitment_id: UUID
+    case_id: UUID
+    unused_id: UUID
 
 
 class WeekSummed(msgspec.Struct, frozen=True, kw_only=True):

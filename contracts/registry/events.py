@@ -288,12 +288,14 @@ class WatchWorkerCalled(WatchEvent, frozen=True, kw_only=True):
 class WatchEscalated(WatchEvent, frozen=True, kw_only=True):
     """There is still no sign of life two hours after the agreed time; an urgent case is created.
 
-    The case shows no `building`, but follows it to another grid.
+    The case shows no `building`, but follows it to another grid. If one of the watch's `earlier_cases` is
+    still being answered, that case is told instead.
     """
 
     type: ClassVar[str] = "registry.watch.escalated.v1"
     case_id: UUID
     building: str | msgspec.UnsetType = msgspec.UNSET
+    earlier_cases: tuple[UUID, ...] | msgspec.UnsetType = msgspec.UNSET
 
 
 class WatchRole(StrEnum):
@@ -313,6 +315,7 @@ class AlarmNews(StrEnum):
     WATCH_ENDED = "watch_ended"
     # The diary entry behind a sign of life was withdrawn or corrected.
     SIGN_RETRACTED = "sign_retracted"
+    MISSED_AGAIN = "missed_again"
 
 
 class WatchAlarmUpdated(WatchEvent, frozen=True, kw_only=True):

@@ -38,6 +38,7 @@ SILENT: dict[type[Payload], str] = {
     intake.CasePictureChanged: "the case's page says which photo is public",
     intake.CaseRedacted: "the department has its order already, and its open page shows the new text",
     intake.CaseCityDeadlineChanged: "the to-dos show it, and a reminder follows when it is near",
+    intake.AlarmJoined: "the event of its case tells those who hold the alarm",
     intake.CaseSplit: "both cases are told of by their own steps",
     dispatch.WorkOrderSigned: "the reporter hears that the work has started from the case",
     dispatch.WorkOrderCompleted: "everybody hears of the result from the case",

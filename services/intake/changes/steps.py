@@ -8,7 +8,7 @@ from contracts.categories import Flag
 from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
 from contracts.intake.views.absences import AbsenceCause
 from contracts.procedures import Procedure
-from contracts.registry.events import AlarmNews, WatchAlarmUpdated
+from contracts.registry.events import AlarmNews, WatchRole
 from services.intake.case.lifecycle.advancing import Actor, Outcome, Values, advance, build_event
 from services.intake.case.lifecycle.permissions import check_timer_step, find_timer_row
 from services.intake.case.model.absence import (
@@ -24,6 +24,11 @@ from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, By, State,
 from services.intake.case.model.values import Absence
 
 _NEWS = {AbsenceCause.DECEASED: AbsenceNews.DIED, None: AbsenceNews.RETURNED}
+_ALARM_NEWS = {
+    AlarmNews.SEEN_WELL: AbsenceNews.ALARM_ANSWERED,
+    AlarmNews.AWAY: AbsenceNews.ALARM_ANSWERED,
+    AlarmNews.MISSED_AGAIN: AbsenceNews.ALARM_REPEATED,
+}
 
 
 def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetime) -> Outcome:
@@ -53,16 +58,15 @@ def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetim
     )
 
 
-def note_alarm_news(case: Case, event: WatchAlarmUpdated, *, now: datetime) -> Outcome:
+def note_alarm_news(case: Case, news: AlarmNews, *, by: WatchRole | None, now: datetime) -> Outcome:
     """Record news about the person of a watch's alarm. The rescue goes on until its handler ends it."""
-    is_answered = event.news in {AlarmNews.SEEN_WELL, AlarmNews.AWAY}
     return advance(
         case,
         check_timer_step(case, Step.NOTE_ABSENCE, now),
         Actor(By.SYSTEM, now),
-        detail={"alarm_news": event.news, **({"alarm_news_by": event.by} if event.by else {})},
+        detail={"alarm_news": news, **({"alarm_news_by": by} if by else {})},
         event_fields={
-            "news": AbsenceNews.ALARM_ANSWERED if is_answered else AbsenceNews.ALARM_STANDS,
+            "news": _ALARM_NEWS.get(news, AbsenceNews.ALARM_STANDS),
             "lead": None if case.work.returned else case.work.lead,
         },
     )

@@ -305,6 +305,10 @@ def _build_absence_rules(news: intake.AbsenceNews, template: Template) -> tuple[
     )
 
 
+def _is_repeated_alarm(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseAbsenceNoted) and event.news is intake.AbsenceNews.ALARM_REPEATED
+
+
 def _build_alarm_rules(news: intake.AbsenceNews, template: Template) -> tuple[Rule, ...]:
     """Return the rules for news about a watch's alarm, which the centre hears as well as the rescuer."""
     return tuple(
@@ -426,6 +430,9 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         *_build_absence_rules(intake.AbsenceNews.MEDIATOR_LEFT, Template.MEDIATOR_LEFT),
         *_build_alarm_rules(intake.AbsenceNews.ALARM_ANSWERED, Template.ALARM_ANSWERED),
         *_build_alarm_rules(intake.AbsenceNews.ALARM_STANDS, Template.ALARM_STANDS),
+        Rule(To.LEAD, Template.DANGER_ORDER, _is_repeated_alarm),
+        Rule(To.DISPATCHER, Template.DANGER, _is_repeated_alarm),
+        Rule(To.GRID_WORKER, Template.DANGER, _is_repeated_alarm),
     ),
     intake.CaseSupported: (),
     intake.CaseFollowingChanged: (),

@@ -323,6 +323,7 @@ EVENTS = (
     *organisation.EVENTS,
     *INTAKE,
     _WEEK,
+    intake.AlarmJoined(commitment_id=CASE, case_id=CASE, unused_id=CASE),
     incidents.CHANGED,
     incidents.HELP_REQUESTED,
     incidents.ABSORBED,

@@ -206,3 +206,31 @@ def test_the_case_of_an_alarm_hears_of_a_visit_and_of_its_withdrawal(world, pers
     entry_id = world.post(WORKER, "/diary", visit)["entry_id"]
     world.post(WORKER, f"/diary/{entry_id}/withdrawal", {"reason": "记错了门"})
     assert alarm_news(world, case_id) == ["seen_well", "sign_retracted"]
+
+
+def miss_next_day(world):
+    for hours in (21.8, 1.1, 1.1):
+        world.advance(timedelta(hours=hours))
+    world.settle()
+    return world.row("intake", "SELECT count(*) FROM cases WHERE danger")[0]
+
+
+@pytest.mark.parametrize("was_seen", [False, True])
+def test_a_missed_check_in_adds_to_its_open_alarm(world, person, was_seen):
+    watch_id, case_id = raise_alarm(world, person)
+    if was_seen:
+        world.post(WORKER, f"/watches/{watch_id}/signs", {})
+    assert miss_next_day(world) == 1
+    (watch,) = world.get(DISPATCHER, f"/watches?case_id={case_id}")["items"]
+    assert watch["case_id"] == case_id
+    told = "SELECT array_agg(DISTINCT template) FROM message WHERE figures ->> 'alarm_repeated' = '1'"
+    assert world.row("notify", told) == (["case.danger", "order.danger"],)
+    world.post(WORKER, f"/watches/{watch_id}/signs", {})
+    assert alarm_news(world, case_id)[was_seen:] == ["missed_again", "seen_well"]
+
+
+def test_a_missed_check_in_opens_a_case_if_its_alarm_was_answered(world, person):
+    raise_alarm(world, person)
+    with world.cell.databases["intake"].engine.begin() as connection:
+        connection.exec_driver_sql("UPDATE cases SET state = 'answered' WHERE danger")
+    assert miss_next_day(world) == 2

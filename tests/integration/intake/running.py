@@ -15,6 +15,7 @@ from chassis.processing.events import EventProcessor
 from contracts import envelope
 from services.intake import service
 from services.intake.case.handlers.loop import EVENTS
+from services.intake.changes import alarms
 from services.intake.reference import handlers as reference_handlers
 
 
@@ -24,7 +25,7 @@ class Intake:
     def __init__(self, database: Database) -> None:
         self.database = database
         self.commands = CommandProcessor("intake", tuple(service.COMMANDS.routes.values()))
-        self.events = EventProcessor("intake", (*reference_handlers.EVENTS, *EVENTS))
+        self.events = EventProcessor("intake", (*reference_handlers.EVENTS, *EVENTS, *alarms.EVENTS))
         self._sequences: dict[tuple[str, str], int] = {}
 
     def ask(self, *asked: tuple[Any, Principal]) -> list[Outcome]:

@@ -22,7 +22,6 @@ from contracts.intake.commands import cases as commands
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
-from contracts.registry.events import WatchEscalated
 from services.intake.case import steps
 from services.intake.case.handlers import confidentiality, later_words, remits
 from services.intake.case.handlers import corrections as correction_handlers
@@ -251,14 +250,6 @@ def create_from_resolution(fact: ResolutionCertified, uow: UnitOfWork) -> None:
     save(reporting.create_from_resolution(fact, context, now=uow.now), uow)
 
 
-def create_from_watch(fact: WatchEscalated, uow: UnitOfWork) -> None:
-    """Create a case from an escalated neighbour watch. Raises: UnknownGrid, which parks the event."""
-    if uow.store(CaseStore).get(fact.case_id) is None:
-        category = find_category_serving(uow, Purpose.WATCH_ALARM)
-        context = load_report_context(uow, fact.grid, None)._replace(category=category)
-        save(reporting.create_from_watch(fact, context, now=uow.now), uow)
-
-
 def _make_command_handler(decision: Callable[..., Outcome]) -> Callable[[Any, UnitOfWork], CaseReceipt]:
     """Return a handler for a step that needs only the case, the command and the caller."""
 
@@ -372,6 +363,5 @@ EVENTS = (
     ),
     on(ResolutionAdopted, _make_event_handler(external_events.apply_resolution), loads=(OF_CASE,)),
     on(ResolutionDeclined, _make_event_handler(external_events.close_by_conference), loads=(OF_CASE,)),
-    on(WatchEscalated, create_from_watch),
     on(ResolutionCertified, create_from_resolution, loads=_NEW),
 )

@@ -306,6 +306,18 @@ def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitm
     return replace(commitment, state=row.target, alarm_at=commitment.alarm_at + _HOUR)
 
 
+def replace_case(commitment: Commitment, unused_id: UUID, case_id: UUID) -> Commitment:
+    """Return a watch that names the case which its alarm has joined."""
+
+    def rename(cases: tuple[UUID, ...]) -> tuple[UUID, ...]:
+        return tuple(dict.fromkeys(case_id if each == unused_id else each for each in cases))
+
+    terms = get_terms(commitment)
+    watch = replace(terms, cases=rename(terms.cases), earlier_cases=rename(terms.earlier_cases))
+    latest = case_id if commitment.case_id == unused_id else commitment.case_id
+    return replace(commitment, watch=watch, case_id=latest)
+
+
 def get_terms(commitment: Commitment) -> Watch:
     """Return the watch terms of a commitment."""
     assert commitment.watch is not None, "it is a watch"

@@ -23,7 +23,7 @@ from contracts.registry.views.watches import WatchEnding
 from contracts.vocabulary import Role
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.repository import Commitments
-from services.registry.care.rounds.watch import get_terms
+from services.registry.care.rounds.watch import get_terms, list_cases
 from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
 from services.registry.residents.property.buildings import find_building
 
@@ -41,7 +41,9 @@ def report_alarm(commitment: Commitment, uow: UnitOfWork) -> None:
         building = (
             find_building(uow.connection, commitment.household) if commitment.household else msgspec.UNSET
         )
-        _publish(WatchEscalated, commitment, uow, case_id=commitment.case_id, building=building)
+        case_id = commitment.case_id
+        earlier = tuple(each for each in list_cases(commitment) if each != case_id)
+        _publish(WatchEscalated, commitment, uow, case_id=case_id, building=building, earlier_cases=earlier)
 
 
 def report_sign(before: Commitment, after: Commitment, by: WatchRole, uow: UnitOfWork) -> None:
@@ -54,7 +56,8 @@ def report_sign(before: Commitment, after: Commitment, by: WatchRole, uow: UnitO
 
 
 def _tell_cases(alarm: Commitment, news: AlarmNews, uow: UnitOfWork, *, by: WatchRole | None = None) -> None:
-    for case_id in get_terms(alarm).cases:
+    # A missed check-in may have joined a case from before the last sign.
+    for case_id in list_cases(alarm) if get_terms(alarm).cases else ():
         _publish(WatchAlarmUpdated, alarm, uow, case_id=case_id, news=news, by=by)
 
 

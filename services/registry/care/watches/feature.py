@@ -15,6 +15,7 @@ from services.registry.hooks import (
 WATCHES = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
+    events=handlers.EVENTS,
     timers=(
         Every("match_relatives", relatives.match_with_register, seconds=600.0, eager=True, first_only=True),
         WhenDue("raise_alarms", handlers.raise_alarms),

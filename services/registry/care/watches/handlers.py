@@ -8,6 +8,8 @@ from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.commands import CommandRoute, command
+from chassis.processing.events import on
+from contracts.intake.events import AlarmJoined
 from contracts.registry.commands.watches import AgreeWatch, LeaveWatch, ReportAway, SeeWell
 from contracts.registry.events import WatchChange, WatchRole
 from contracts.registry.views.rounds import CommitmentKind as Kind
@@ -128,6 +130,13 @@ def raise_alarms(database: Database) -> None:
         news.send()
 
 
+def note_joined_case(event: AlarmJoined, uow: UnitOfWork) -> None:
+    """Record that a missed check-in was added to an open case."""
+    if (commitment := uow.store(Commitments).get(event.commitment_id)) is not None:
+        save(watch.replace_case(commitment, event.unused_id, event.case_id), uow)
+
+
+EVENTS = (on(AlarmJoined, note_joined_case),)
 COMMANDS: tuple[CommandRoute, ...] = (
     command(AgreeWatch, agree),
     command(SeeWell, record_sign_of_life),

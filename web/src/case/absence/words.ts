@@ -24,6 +24,7 @@ const zh = {
     seen_well: '已报平安，请核实后办结',
     away: '已报外出，请核实后办结',
     watch_ended: '守望已结束，居民是否平安仍未确认',
+    missed_again: '居民又一次没有报平安，请立即上门',
     sign_retracted: '报平安的记录已撤回，请继续上门核实',
   } as Labels,
   alarmNewsBy: { person: '本人报告', neighbour: '邻居报告', relative: '亲属报告', staff: '工作人员报告' } as Labels,
@@ -52,6 +53,7 @@ const en: typeof zh = {
     seen_well: 'Reported well. Make sure, then hand in the result',
     away: 'Reported away. Make sure, then hand in the result',
     watch_ended: 'The watch has ended without a sign of life',
+    missed_again: 'Another check-in was missed. Please go there now',
     sign_retracted: 'The sign of life was taken back. Please go and check',
   },
   alarmNewsBy: {
