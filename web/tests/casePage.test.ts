@@ -1,4 +1,5 @@
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { h, provide, ref } from 'vue'
 import { callAs } from '../src/api/call'
 import CallToAsk from '../src/case/centre/CallToAsk.vue'
 import Facts from '../src/case/Facts.vue'
@@ -14,9 +15,11 @@ import SupervisorActions from '../src/case/steering/SupervisorActions.vue'
 import Confidentiality from '../src/case/steps/Confidentiality.vue'
 import ReporterForm from '../src/case/steps/ReporterForm.vue'
 import QuestionCard from '../src/desk/calls/QuestionCard.vue'
-import { openOutbox } from '../src/outbox/outbox'
+import { entries, openOutbox } from '../src/outbox/outbox'
+import { ASKED_AT } from '../src/outbox/unseen'
 import ActionForm from '../src/steps/ActionForm.vue'
 import ReplyList from '../src/steps/ReplyList.vue'
+import type { Entry } from '../src/storage/store'
 import { chooseFiles, pressKeys } from './controls'
 import { openAs } from './pages'
 import { AT, caseView, orderView, steps } from './panes'
@@ -217,4 +220,21 @@ test.each([
   const view = caseView(changes)
   const { page } = openAs('department', Facts, { view, subject: view, names: { place: () => '' }, isWorkOpen: true })
   expect(page.textContent).toContain(sentence)
+})
+
+test('a rating that has arrived is not asked for again until the case has been read anew', async () => {
+  const arrivedAt = Date.now()
+  const askedAt = ref(arrivedAt - 1)
+  const view = caseView({ actions: steps('record_satisfied', 'record_dissatisfied') })
+  entries.value = [{ kind: 'satisfied', caseId: view.case_id, state: 'arrived', arrivedAt } as Entry]
+  onTestFinished(() => void (entries.value = []))
+  const { page, says } = openAs('resident', {
+    setup() {
+      provide(ASKED_AT, askedAt)
+      return () => h(ReporterForm as object, { case: view, lines: [] })
+    },
+  })
+  expect(page.textContent).not.toContain('没有解决')
+  askedAt.value = arrivedAt
+  await says('没有解决')
 })

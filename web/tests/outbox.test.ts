@@ -19,21 +19,26 @@ async function openPage(account = 'anna') {
   vi.clearAllTimers()
   vi.resetModules()
   const outbox = await import('../src/outbox/outbox')
+  const editing = await import('../src/outbox/editing')
+  const { unseenSince } = await import('../src/outbox/unseen')
   const store = await import('../src/storage/store')
   const { useForm } = await import('../src/forms/form')
   const { reopenDraft } = await import('../src/forms/draftStorage')
   ;(await import('../src/api/call')).callAs(account)
   await import('../src/app/offline')
+  await import('../src/outbox/recovery')
   await outbox.openOutbox(account)
   await outbox.flushOutbox()
   return {
     ...outbox,
+    ...editing,
+    unseenSince,
     store,
     draft: () => effectScope().run(() => useForm({ draft: 'report', initial: { text: '' } }))!,
     /** Open the form of the newest entry, as its button for corrections does. */
     async edit() {
       const entry = outbox.entries.value.find(({ form }) => form)!
-      await outbox.pauseEntry(entry)
+      await editing.pauseEntry(entry)
       history.replaceState(await reopenDraft(entry.form!, entry.key), '')
       const form = effectScope().run(() => useForm({ draft: 'report', initial: { text: '' } }))!
       history.replaceState(null, '')
@@ -390,15 +395,15 @@ test('editing or deleting an entry leaves alone the next one that is being writt
 test('what was to follow an entry is replaced with it', async () => {
   const server = fakeServer(offline)
   const page = await openPage()
-  const visitsAt = (household: string) => ({
-    next: [{ kind: 'visits', path: '/round/visits', title: household, body: { household } }],
+  const visitsAbout = (about: string) => ({
+    next: [{ kind: 'visits', path: '/round/visits', title: about, body: { about } }],
   })
-  await write(page, 'heard', page.draft(), visitsAt('wrong'))
-  await write(page, 'heard', await page.edit(), visitsAt('right'))
+  await write(page, 'heard', page.draft(), visitsAbout('wrong'))
+  await write(page, 'heard', await page.edit(), visitsAbout('right'))
   server.handler = accept
   await page.flushOutbox()
   const plans = server.received.filter(({ path }) => path === '/round/visits')
-  expect(plans.map(({ body }) => body)).toEqual([{ household: 'right' }])
+  expect(plans.map(({ body }) => body)).toEqual([{ about: 'right' }])
   expect(JSON.stringify(page.entries.value.filter(({ kind }) => kind === 'visits'))).not.toContain('right')
 })
 
@@ -514,4 +519,46 @@ test.each(['before', 'during'])('a report waits for its author if somebody else 
   expect(paths.includes('/media')).toBe(when === 'during')
   expect(paths).not.toContain('/cases')
   expect(page.states()).toEqual(['waiting'])
+})
+
+const VISIT = { household: 'h101', met: 'spoke', heard: 'secret words' }
+
+/** Keep a report with a video and the visit that it came from, and delete one of the three. */
+async function deleteOneOfThree(deleted: string) {
+  const server = fakeServer(offline)
+  const page = await openPage()
+  await write(page, 'heard', page.draft(), {
+    shots: { evidence: [{ ...photo(), type: 'video/mp4' }] },
+    next: [{ kind: 'diary', path: page.pendingCaseUrl('diary'), title: 'visit', body: VISIT }],
+  })
+  await page.discard(page.entries.value.find(({ kind }) => kind === deleted)!)
+  await idle()
+  return { server, page }
+}
+
+test.each([
+  ['report', ['/diary']],
+  ['diary', ['/cases', `/cases/${CASE}/evidence`, '/media']],
+  ['evidence', ['/cases', `/cases/${CASE}/diary`]],
+])('deleting a waiting %s keeps what can be sent without it', async (deleted, paths) => {
+  const { server } = await deleteOneOfThree(deleted)
+  Object.assign(server, { handler: accept, received: [] })
+  await openPage()
+  await idle()
+  expect(server.received.map(({ path }) => path).sort()).toEqual(paths)
+})
+
+test('a visit whose report was deleted can be corrected', async () => {
+  const { page } = await deleteOneOfThree('report')
+  await write(page, 'corrected', await page.edit())
+  expect(page.entries.value).toMatchObject([{ title: 'corrected', state: 'waiting' }])
+})
+
+test('after a restart, a visit counts without its words for answers from before its arrival', async () => {
+  const { server } = await deleteOneOfThree('report')
+  server.handler = accept
+  await openPage()
+  const { unseenSince } = await openPage()
+  expect(unseenSince(Date.now() - 1).map(({ body }) => body)).toEqual([{ household: 'h101', met: 'spoke' }])
+  expect(unseenSince(Date.now())).toEqual([])
 })

@@ -3,7 +3,7 @@ import { callAs } from '../src/api/call'
 import type { CategoryView, PlaceView } from '../src/api/types'
 import { reopenDraft } from '../src/forms/draftStorage'
 import { uuid } from '../src/lib/uuid'
-import { entries, openOutbox } from '../src/outbox/outbox'
+import { entries, flushOutbox, openOutbox } from '../src/outbox/outbox'
 import ApplyPage from '../src/phone/apply/ApplyPage.vue'
 import Report from '../src/phone/Report.vue'
 import { navigateWithPrefill } from '../src/place/prefill'
@@ -301,4 +301,21 @@ test('请人代办 opens the form for an errand, without a network too', async (
   await waitFor(() => expect(path.value).toBe('/report'))
   const form = await openForm({ isOffline: true })
   await waitFor(() => expect(form.page.textContent).toContain('需要代办什么事'))
+})
+
+test.each([
+  ['13号楼的楼道灯不亮', { grid: 'g2', building: 'b13', address: '四矿小区13号楼' }],
+  ['5号楼和13号楼之间的路灯不亮', {}],
+])('words written offline get their building as they do online: %s', async (text, expected) => {
+  const { type, find, server } = await openForm({ isOffline: true })
+  type(text)
+  find('#text').form!.requestSubmit()
+  await waitUntil(() => entries.value.length)
+  await flushOutbox()
+  server.handler = ({ path }) =>
+    json(path === '/cases' ? { case_id: 'c1' } : { items: path.endsWith('/places/search') ? [OTHER] : [] })
+  await flushOutbox()
+  const { grid, building, address } = server.received.filter(({ path }) => path === '/cases').pop()!
+    .body as Entry['body']
+  expect({ grid, building, address }).toEqual(expected)
 })

@@ -3,14 +3,18 @@ import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { nextTick } from 'vue'
 import { callAs } from '../src/api/call'
 import { loadCopy } from '../src/api/copies'
+import { refreshAll } from '../src/api/query'
+import { sleep } from '../src/lib/async'
+import { strippedContent } from '../src/outbox/delivery'
 import { entries } from '../src/outbox/outbox'
 import { DAY_LISTS } from '../src/phone/round/day/addresses'
 import Today from '../src/phone/round/Today.vue'
 import TodayCount from '../src/phone/round/TodayCount.vue'
 import { listWatches } from '../src/phone/round/day/careTasks'
+import { getList, loadStoredLists } from '../src/phone/round/day/lists'
 import { navigate } from '../src/router/router'
 import { account } from '../src/session/session'
-import type { Entry } from '../src/storage/store'
+import { loadEntry, saveEntries, type Entry } from '../src/storage/store'
 import { localDay } from '../src/time/calendar'
 import { DAY_MS, now } from '../src/time/clock'
 import { mount } from './pages'
@@ -154,10 +158,43 @@ test('a visit does not come back when the network goes again just after it was s
   const { rows, server } = await openLoaded()
   await new Promise(resolve => setTimeout(resolve, 5))
   server.handler = offline
-  entries.value = [anEntry({ kind: 'diary', body: { household: '独居家', met: 'spoke' } })]
-  entries.value = [anEntry({ kind: 'diary', state: 'arrived' })]
+  const visit = anEntry({ kind: 'diary', body: { household: '独居家', met: 'spoke' } })
+  // This is all that a reloaded page finds.
+  entries.value = [{ ...visit, ...strippedContent(visit), state: 'arrived', arrivedAt: Date.now() }]
   await nextTick()
   expect(rows()).not.toContain('独居家')
+})
+
+test('the household of a visit is erased once the round has been read after its arrival', async () => {
+  entries.value = [anEntry({ kind: 'diary', state: 'arrived', body: { household: '独居家', met: 'spoke' } })]
+  await saveEntries(entries.value, [], undefined)
+  await openLoaded()
+  await waitFor(async () => expect((await loadEntry('k'))?.body).toEqual({}))
+})
+
+test('a check does not come back with a list that was asked for before it arrived', async () => {
+  const { rows, server } = await openLoaded()
+  let resolve = () => {}
+  const slowLine = new Promise<void>(done => (resolve = done))
+  const { handler } = server
+  server.handler = request => slowLine.then(() => handler(request))
+  const before = getList('checks')
+  refreshAll()
+  await sleep(5)
+  entries.value = [anEntry({ kind: 'check', caseId: '漏水纠纷', state: 'arrived', arrivedAt: Date.now() })]
+  await sleep(5)
+  resolve()
+  await waitFor(() => expect(getList('checks')).not.toBe(before))
+  expect(rows()).not.toContain('漏水纠纷')
+})
+
+test('a live list is not replaced by its own redacted copy', async () => {
+  const promise = commitment('promise', '私事', 0, { confidential: true })
+  fakeServer(({ path }) => json({ written: {}, items: path === '/round' ? [promise] : [] }))
+  open()
+  await waitFor(async () => expect(await loadCopy('/round')).toBeDefined())
+  await loadStoredLists()
+  expect(getList('round')?.items).toEqual([promise])
 })
 
 test('a confidence that she has reported is neither listed nor stored in its words', async () => {

@@ -5,7 +5,7 @@ import { callerId, isLocked, signedOut } from './call'
 
 export interface Copy<Value> {
   answer: Value
-  /** When it was received, by the device's clock. */
+  /** When it was asked for, by the device's clock. */
   at: number
 }
 

@@ -9,7 +9,7 @@ export interface Query<Value> {
   /** Replace the data, for example with the response to a command. */
   set(data: Value): void
   data: ShallowRef<Value | null>
-  /** When the data was received; 0 until then. */
+  /** When the data was asked for; 0 until it has come. */
   at: ShallowRef<number>
   /** The error of the last request, if it failed. */
   error: ShallowRef<Error | null>
@@ -119,6 +119,7 @@ export function useCustomQuery<Address extends string, Value>(
     if (canWait && isDisposed) return
     const current = address()
     const requestId = ++lastRequestId
+    const askedAt = Date.now()
     const slowTimer = setTimeout(() => showCachedCopy(current, SLOW_NETWORK), COPY_AFTER_MS)
     try {
       const request = canWait ? ask(current) : trackAsBlocking(ask(current))
@@ -126,9 +127,9 @@ export function useCustomQuery<Address extends string, Value>(
       if (current !== address() || requestId < lastResponseId) return
       lastResponseId = requestId
       set(result)
-      const receivedAt = at.value
+      at.value = askedAt
       const copy = typeof stored === 'function' ? await stored(result) : stored && result
-      if (copy) await saveCopy(current, copy, receivedAt)
+      if (copy) await saveCopy(current, copy, askedAt)
     } catch (cause) {
       if (requestId < lastResponseId) return
       // Drop data that the user has lost access to.

@@ -6,6 +6,7 @@ import AppForm from '../forms/AppForm.vue'
 import { useForm } from '../forms/form'
 import TextField from '../forms/TextField.vue'
 import { entries, enqueue } from '../outbox/outbox'
+import { unseenSince } from '../outbox/unseen'
 import { navigateWithPrefill } from '../place/prefill'
 import { account, hasRole, renewing } from '../session/session'
 import { daysBetween, localDay } from '../time/calendar'
@@ -17,7 +18,16 @@ import WatchContacts from './WatchContacts.vue'
 import { t } from './words'
 
 /** A neighbour watch, with buttons to check in or report an absence. Works offline. */
-const { agreement, caseId } = defineProps<{ agreement: WatchView; caseId?: string | null | undefined }>()
+const {
+  agreement,
+  caseId,
+  askedAt = Infinity,
+} = defineProps<{
+  agreement: WatchView
+  caseId?: string | null | undefined
+  /** When `agreement` was asked for. */
+  askedAt?: number | undefined
+}>()
 const emit = defineEmits<{ changed: [] }>()
 const path = `/watches/${agreement.commitment_id}`
 const renewalLink = computed(() => (agreement.renewal ? path : '/watches/new'))
@@ -54,6 +64,7 @@ const receiptText = computed(() => {
   if (isMissed.value || unsentEntries.value.length || Date.now() - lastSentAt >= RECEIPT_MS) return ''
   return t.received(formatRelative(lastSentAt))
 })
+const isAnswered = computed(() => unseenSince(askedAt).some(each => each.path.startsWith(path)))
 const isWaiting = computed(() => unsentEntries.value.some(({ state }) => state === 'waiting'))
 watch(isWaiting, () => {
   if (!isWaiting.value) emit('changed')
@@ -109,7 +120,7 @@ async function leave() {
       :of="agreement"
       :case-id="caseId"
     />
-    <div v-if="!isWaiting && (isMissed || !caseId) && (isCareStaff || hasRole('resident'))">
+    <div v-if="!isAnswered && (isMissed || !caseId) && (isCareStaff || hasRole('resident'))">
       <div class="choice">
         <button type="button" class="button" :class="{ main: isMissed || isDueToday }" @click="checkIn">
           {{ isAway ? t.back : t.well }}

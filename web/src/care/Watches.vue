@@ -10,7 +10,7 @@ import WatchCard from './WatchCard.vue'
 
 /** Lists the user's neighbour watches, or those of a household or case. The slot is the empty state. */
 const props = defineProps<{ filter?: Query<'/watches'> }>()
-const { data, error, refresh } = useQuery(() => url('/watches', props.filter ?? {}), { stored: !props.filter })
+const { data, at, error, refresh } = useQuery(() => url('/watches', props.filter ?? {}), { stored: !props.filter })
 
 // A watch's case has no street address. Offline, take it from the watches cached on the worker's phone.
 watch(error, async error => {
@@ -26,6 +26,7 @@ watch(error, async error => {
       v-for="agreement in data.items"
       :key="agreement.commitment_id"
       :agreement="agreement"
+      :asked-at="at"
       :case-id="filter?.case_id"
       @changed="refresh"
     />

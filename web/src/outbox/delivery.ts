@@ -2,7 +2,7 @@ import { call, callerId, isFinalRefusal, Problem } from '../api/call'
 import { getResponse, postWithKey } from '../api/client'
 import { uuid } from '../lib/uuid'
 import * as store from '../storage/store'
-import type { Attachment, Entry, Version } from '../storage/store'
+import type { Attachment, Entry, Kind, Version } from '../storage/store'
 import { isTimeKnown, now, toServerTime } from '../time/clock'
 import { words } from '../words/words'
 import { uploadResumable } from './resumable'
@@ -39,7 +39,7 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
     // The server deletes uploads that stay unused for a week.
     if (code === 'unknown_media' && hasSentFiles) return sendFilesAgain(key)
     if (code === 'guest_file_limit' && (await setFileAside(key, { code, title, detail }))) return deliver({ key })
-    if (code === 'key_reused' && (await recoverEarlierVersion(key))) return
+    if (code === 'key_reused' && (await (await import('./recovery')).recoverEarlierVersion(key))) return
     await store.updateEntry(key, () => ({
       state: 'refused',
       sent: null,
@@ -49,7 +49,7 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
   }
 }
 
-const send = ({ key, requestKey }: Entry, { path, body }: Version): Promise<Receipt> =>
+export const send = ({ key, requestKey }: Entry, { path, body }: Version): Promise<Receipt> =>
   call(path, { key: requestKey ?? key, body })
 
 /** Add a version of a request at the end of a list, removing an identical earlier one. */
@@ -71,17 +71,23 @@ export const strippedContent = (entry: Entry): Partial<Entry> => ({
   attachments: entry.attachments.map(each => ({ ...each, preview: '', mediaId: null })),
 })
 
+/** No receipt shows what was sent in these. */
+export const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 'update']
+/** The fields, at any depth, that tick off a task of the round until it can be read again. */
+const SETTLING_FIELDS = ['household', 'met', 'keeps', 'office', 'signed', 'details', 'kind']
+
 function keptBody({ kind, body }: Entry): Entry['body'] {
   // Its result ticks off the target until the list can be read again.
   if (kind === 'canvass') return { ...body, note: '' }
-  return body.anonymous ? { anonymous: true } : {}
+  return JSON.parse(JSON.stringify(body, HOUSEHOLD_KINDS.includes(kind) ? SETTLING_FIELDS : ['anonymous']))
 }
 
-function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
+export function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
   return {
     ...entry,
     ...strippedContent(entry),
     state: 'arrived',
+    arrivedAt: Date.now(),
     problem: null,
     number: receipt?.number ?? null,
     isDanger: !!receipt?.danger,
@@ -89,38 +95,6 @@ function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
     ...(receipt?.repeated && { isRepeat: true }),
     caseId: receipt?.case_id ?? entry.caseId,
   }
-}
-
-/**
- * Handle an entry that was edited after an unanswered version had reached the server. Mark that version as arrived,
- * and keep the edit as a refused entry for the user to review. Return whether such a version was found.
- */
-async function recoverEarlierVersion(key: string): Promise<boolean> {
-  const entry = await store.loadEntry(key)
-  for (const version of entry?.unanswered ?? []) {
-    const receipt = await send(entry!, version).catch(error => (isFinalRefusal(error) ? null : Promise.reject(error)))
-    if (receipt === null) continue
-    const problem = { code: 'key_reused', title: words.arrivedUnchanged, detail: words.arrivedUnchangedHow }
-    const newKey = uuid()
-    const form = entry!.form && {
-      ...entry!.form,
-      name: entry!.form.name.replace(key, newKey),
-      address: entry!.form.address.replace(key, newKey),
-    }
-    const changed: Entry = {
-      ...entry!,
-      key: newKey,
-      requestKey: newKey,
-      state: 'refused',
-      sent: null,
-      unanswered: [],
-      problem,
-      form,
-    }
-    await store.saveEntries([{ ...toArrivedEntry(entry!, receipt), attachments: [] }, changed], [], undefined)
-    return true
-  }
-  return false
 }
 
 /** Move a report's refused file to an entry of its own. Return false if the report would say nothing without it. */
@@ -176,6 +150,9 @@ async function prepare(key: string): Promise<Entry | undefined> {
     }))
     if (!entry) return undefined
   }
+  // A script that cannot be loaded must not hold up a report.
+  if (entry?.form?.said.grid === null && !entry.sent)
+    await (await import('../place/namedBuilding').catch(() => null))?.addNamedBuilding(entry)
   // A phone sets its clock when it finds a network again.
   if (entry && !entry.sent && !isTimeKnown()) await getResponse('/healthz')
   return store.updateEntry(key, stored => (isReady(stored) ? { sent: stored.sent ?? buildBody(stored) } : {}))

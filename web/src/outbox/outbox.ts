@@ -6,7 +6,7 @@ import type { MediaFile } from '../storage/store'
 import * as store from '../storage/store'
 import type { Attachment, Entry, FormSnapshot, Kind } from '../storage/store'
 import { DAY_MS } from '../time/clock'
-import { isSendable, strippedContent } from './delivery'
+import { HOUSEHOLD_KINDS, isSendable, strippedContent } from './delivery'
 import { Lane, type Progress } from './lane'
 
 /** The current account's outbox entries, newest first. */
@@ -122,7 +122,9 @@ async function storeSubmission(submission: Request, key: string, form: FormSnaps
       times: submissionTimes(each, corrected),
       keptAt: entry.keptAt + 1 + index,
     }))
-    const replaced = corrected ? (await dependentEntries(corrected)).filter(each => !isFileUpload(each)) : []
+    const replaced = corrected
+      ? (await store.allEntries()).filter(each => each.after === key && !isFileUpload(each))
+      : []
     await store.saveEntries([...entryAndVideos, ...followUps], files, form?.name, replaced)
   }
   submission.draft?.clear()
@@ -142,9 +144,6 @@ function submissionTimes({ times = {} }: Request, corrected: Entry | undefined):
   const latestAllowed = corrected && !corrected.problem ? corrected.keptAt : Infinity
   return Object.fromEntries(Object.entries(times).map(([field, at]) => [field, Math.min(at, latestAllowed)]))
 }
-
-const dependentEntries = async ({ key }: Entry): Promise<Entry[]> =>
-  (await store.allEntries()).filter(({ after }) => after === key)
 
 const hasSameValues = (one: FormSnapshot | null, other: FormSnapshot | null): boolean =>
   JSON.stringify(one?.said) === JSON.stringify(other?.said)
@@ -175,13 +174,6 @@ function attachFiles(
   ]
 }
 
-/** Stop an entry from being sent while its owner changes it; return false if it has arrived meanwhile. */
-export async function pauseEntry({ key }: Entry): Promise<boolean> {
-  const updated = await store.updateEntry(key, ({ state }) => (state === 'waiting' ? { state: 'refused' } : {}))
-  await refreshAllTabs()
-  return updated?.state === 'refused'
-}
-
 /** Return whether an entry is a file that a guest's daily limit has kept from its report. */
 export const isFileOverLimit = (entry: Entry): boolean =>
   isFileUpload(entry) && entry.problem?.code === 'guest_file_limit'
@@ -210,12 +202,6 @@ const fileKeys = ({ shots }: FormSnapshot): string =>
     .flat()
     .map(({ key }) => key)
     .join()
-
-/** Delete an entry and its follow-up requests. */
-export async function discard(entry: Entry): Promise<void> {
-  await store.discard([entry, ...(await dependentEntries(entry))])
-  await refreshAllTabs()
-}
 
 const isVideo = (shot: MediaFile): boolean => shot.type.startsWith('video/')
 
@@ -295,7 +281,7 @@ const resourceId = ({ path, key }: Entry): string => /[0-9a-f-]{36}/.exec(path)?
 
 const otherTabs = 'BroadcastChannel' in self ? new BroadcastChannel('outbox') : null
 
-async function refreshAllTabs(): Promise<void> {
+export async function refreshAllTabs(): Promise<void> {
   await refresh()
   otherTabs?.postMessage(null)
 }
@@ -304,9 +290,6 @@ async function refresh(): Promise<void> {
   const stored = (await store.allEntries()).filter(entry => entry.owner === owner)
   entries.value = stored.map(withShownContent).sort((a, b) => b.keptAt - a.keptAt)
 }
-
-/** No receipt shows what was sent in these. */
-const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 'update']
 
 /** Storage loses an entry's content on arrival. The open page keeps it in memory for the receipt, unless it is secret. */
 function withShownContent(entry: Entry): Entry {

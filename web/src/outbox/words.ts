@@ -3,6 +3,7 @@ import { bilingual } from '../words/words'
 const zh = {
   fileWaits: '未登记用户今天的上传量已到上限，这个文件没有发出，可以明天再试。上报本身不受影响。',
   fileLeftOut: '未登记用户今天的上传量已到上限，有一个文件没有发出。匿名上报本身不受影响。',
+  filesGoToo: '它附带的视频等文件会一并删除。',
   forget: '从这部手机上删除',
   onThisPhone: '还在手机里',
   reallyDiscard: '删除后无法找回。确定删除吗？',
@@ -14,6 +15,7 @@ const zh = {
 const en: typeof zh = {
   fileWaits: "Today's upload limit for guests is reached. Your report goes without this file; try it again tomorrow.",
   fileLeftOut: "Today's upload limit for guests is reached. Your anonymous report goes without one of its files.",
+  filesGoToo: 'Its videos and other files are deleted with it. ',
   forget: 'Remove from this phone',
   onThisPhone: 'Still on this phone',
   reallyDiscard: 'This cannot be undone. Delete it?',

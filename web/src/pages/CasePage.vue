@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, ref, type Component } from 'vue'
+import { computed, defineAsyncComponent, provide, ref, type Component } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
 import { allows } from '../api/steps'
@@ -7,7 +7,7 @@ import { firstSentence } from '../case/course'
 import { caseTitle } from '../district/caseTitle'
 import { hasOwnWords } from '../district/procedures/procedureOf'
 import { preloadComponent } from '../lib/preload'
-import { waiting } from '../outbox/outbox'
+import { ASKED_AT, unseenSince } from '../outbox/unseen'
 import { useChoice } from '../router/choice'
 import { hasDesk, id, wideScreen } from '../router/router'
 import { account, hasRole } from '../session/session'
@@ -24,6 +24,7 @@ const Case = preloadComponent<Component>(() => {
   return isAtDesk ? import('../case/Case.vue') : import('../case/PhoneCase.vue')
 })
 const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: caseId }))
+provide(ASKED_AT, caseQuery.at)
 const caseView = caseQuery.data
 const title = computed(() => (caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value)) : ''))
 /** The open step is stored in the URL. */
@@ -35,7 +36,9 @@ const showsDetails = ref(false)
 /** A case that waits for a grid worker's check on site opens on its form. */
 const opensOnCheck = computed(() => {
   const view = caseView.value
-  const isChecked = waiting.value.some(each => each.caseId === caseId && ['check', 'failCheck'].includes(each.kind))
+  const isChecked = unseenSince(caseQuery.at.value).some(
+    each => each.caseId === caseId && ['check', 'failCheck'].includes(each.kind),
+  )
   const isToCheck = !!view && hasRole('grid_worker') && allows(view, 'pass_check') && !hasOwnWords(view)
   return isToCheck && !isChecked && !isAtDesk && !chosen.value && !showsDetails.value
 })

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import type { UpdateDetails } from '../api/types'
 import { reopenDraft } from '../forms/draftStorage'
-import { connection, discard, isFileOverLimit, pauseEntry, resumeEntry } from '../outbox/outbox'
+import { discard, pauseEntry, separateFiles } from '../outbox/editing'
+import { connection, isFileOverLimit, resumeEntry } from '../outbox/outbox'
 import { t } from '../outbox/words'
 import { navigate } from '../router/router'
 import { reloadReferenceData } from '../session/session'
@@ -30,7 +31,8 @@ const formatDetails = ({ kind, title, keptAt, body }: Entry) =>
     .join(' · ')
 
 async function confirmDiscard(entry: Entry) {
-  if (confirm(entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard)) await discard(entry)
+  const question = entry.unanswered?.length ? t.reallyDiscardSent : t.reallyDiscard
+  if (confirm(separateFiles(entry).length ? t.filesGoToo + question : question)) await discard(entry)
 }
 
 /** Reopen an entry in its form. It is not sent while it is being edited. */

@@ -7,7 +7,7 @@ import type { CasePage, DiaryPage, EvidenceFile, EvidenceFiles, OrderPage, Round
 import { evictPicturesExcept, cachePicture, loadCachedPicture, photosToCache } from '../media/pictureCache'
 import { dueHouseholds, latestEntriesUrl, redactDiary, redactHomes, redactLedger } from '../place/offlineLedger'
 import { HOUR_MS, MINUTE_MS, isPast } from '../time/clock'
-import { mayBeStored, redactPrivateMatters, redactRound } from './offlineCopy'
+import { mayBeStored, redactPrivateMatters } from './offlineCopy'
 import { DAY_LISTS, redactDayList } from './round/day/addresses'
 
 /** Unchanged data is refetched after this time, so that it stays cached for nearly three days offline. */
@@ -38,10 +38,11 @@ async function fetchAndCache<T extends Target<'get'>>(
   redact?: (answer: Answer<T>) => unknown,
 ): Promise<Answer<T> | null> {
   const owner = callerId()
+  const askedAt = Date.now()
   try {
     const fetched = (await api.get<Target<'get'>>(address)) as Answer<T>
     const cacheable = redact ? await redact(fetched) : fetched
-    if (owner === callerId()) await saveCopy(address, cacheable)
+    if (owner === callerId()) await saveCopy(address, cacheable, askedAt)
     return fetched
   } catch (error) {
     if (error instanceof Problem && [403, 404].includes(error.status)) return null
@@ -138,7 +139,6 @@ const fetchOrderList = async (filter: Query<'/department/orders'>): Promise<Orde
 async function fetchHouseholds(round: Round): Promise<void> {
   const due = dueHouseholds(round)
   if (await isFresh<string[]>(HOUSEHOLDS_MARKER, copy => copy.join() === due.join())) return
-  await saveCopy('/round', redactRound(round))
   for (const address of await cachedAddressesUnder('/diary')) {
     const copy = await loadCopy<DiaryPage>(address)
     const redacted = copy && (await redactDiary(copy.answer))

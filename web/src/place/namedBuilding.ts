@@ -1,7 +1,19 @@
 /** Fills in the building that a report's words name, where the reporter has given no place. */
+import { Problem } from '../api/call'
+import { api } from '../api/client'
 import type { PlaceView } from '../api/types'
+import { account, hasRole, places, reloadReferenceData } from '../session/session'
+import { updateEntry, type Entry } from '../storage/store'
 import { buildingNumbers } from './address'
-import { gridOf, isBuildingFilled, locateInDistrict, type PlaceDraft } from './place'
+import {
+  findPlace,
+  gridOf,
+  isBuildingFilled,
+  locateInDistrict,
+  offeredPlaces,
+  toRequestFields,
+  type PlaceDraft,
+} from './place'
 
 /**
  * Return the one building that a text names, if it is on offer. `named` is the server's reading, which lags behind the
@@ -46,4 +58,32 @@ export function buildingChanges(
 export function gridOfBareNumbers({ point, locatedAt }: PlaceDraft, homeGrid: string | null): string | null {
   const here = point && locatedAt ? locateInDistrict(point) : null
   return here && here !== 'outside' ? gridOf(here) : homeGrid
+}
+
+/** Return the places that the server reads in a draft's words. Throws: Unreachable. */
+async function askForNamedPlaces(draft: PlaceDraft): Promise<readonly PlaceView[]> {
+  try {
+    const hasHome = hasRole('resident') && !account.value?.guest
+    const home = hasHome ? (await api.get('/me/home')).items[0] : undefined
+    const near = gridOfBareNumbers(draft, account.value?.grid ?? gridOf(findPlace(home?.code)))
+    return (await api.post('/reference/places/search', { text: draft.text, address: '', near })).items
+  } catch (error) {
+    if (error instanceof Problem) return []
+    throw error
+  }
+}
+
+/** Give a waiting report the building that its form would have filled in with a network. Throws: Unreachable. */
+export async function addNamedBuilding({ key, kind, form }: Entry): Promise<void> {
+  const draft = form!.said as unknown as PlaceDraft
+  if (!['report', 'settle'].includes(kind) || !buildingNumbers(draft.text).length) return
+  if (!places.value.length) await reloadReferenceData()
+  const named = await askForNamedPlaces(draft)
+  const changes = buildingChanges(draft, offeredPlaces(), named)
+  if (!changes) return
+  const place = { point: undefined, ...toRequestFields({ ...draft, ...changes }) }
+  // Its owner may have changed it meanwhile.
+  await updateEntry(key, stored =>
+    JSON.stringify(stored.form?.said) === JSON.stringify(draft) ? { body: { ...stored.body, ...place } } : {},
+  )
 }

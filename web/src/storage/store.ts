@@ -87,6 +87,8 @@ export interface Entry {
   caseId: string | null
   /** When it was put in the outbox, in milliseconds by the device's clock. */
   keptAt: number
+  /** When the server confirmed it, by the same clock. */
+  arrivedAt?: number
   state: State
   /** The server's refusal; null if the user paused the entry. */
   problem: { code: string; title: string; detail: string } | null

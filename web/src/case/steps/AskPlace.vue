@@ -8,6 +8,7 @@ import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import { t as voiceWords } from '../../media/voice/words'
 import { entries } from '../../outbox/outbox'
+import { unseenSince } from '../../outbox/unseen'
 import { account, hasRole } from '../../session/session'
 import { inChinese, nameOf, words } from '../../words/words'
 import { PLACE_LABELS, t } from '../handling/words'
@@ -25,7 +26,7 @@ const isPlaceAnswer = (text: unknown): boolean => PLACE_LABELS.some(label => Str
 const form = useForm({ draft: `place ${props.of}`, initial: { place: '' }, files: ['sounds'] })
 const { values, files } = form
 const submittedPlace = ref('')
-const timeline = useQuery(() => url('/cases/{case_id}/timeline', { case_id: props.of })).data
+const { data: timeline, at } = useQuery(() => url('/cases/{case_id}/timeline', { case_id: props.of }))
 const home = hasRole('resident') && !account.value?.guest ? useQuery(() => '/me/home').data : null
 const ownFlat = computed(() => home?.value?.items[1])
 const queuedAnswers = computed(() =>
@@ -34,7 +35,11 @@ const queuedAnswers = computed(() =>
   ),
 )
 const isAnswered = computed(
-  () => queuedAnswers.value.length || timeline.value?.entries.some(({ detail }) => isPlaceAnswer(detail.text)),
+  () =>
+    queuedAnswers.value.length ||
+    // After a reload, an answer that has arrived has no words.
+    unseenSince(at.value).some(({ caseId, kind, body }) => caseId === props.of && kind === 'answer' && !body.text) ||
+    timeline.value?.entries.some(({ detail }) => isPlaceAnswer(detail.text)),
 )
 const isUnsent = computed(() => queuedAnswers.value.some(({ state }) => state !== 'arrived'))
 const isAsked = computed(() => props.isMissing && !isAnswered.value)

@@ -11,7 +11,7 @@ import { FieldErrors, useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { mapLink } from '../../map/link'
 import Photos from '../../media/Photos.vue'
-import { waiting } from '../../outbox/outbox'
+import { useUnseen } from '../../outbox/unseen'
 import { formatDirections } from '../../place/geolocation'
 import { navigate } from '../../router/router'
 import { t as stepWords } from '../../steps/words'
@@ -51,8 +51,9 @@ const { position, isLocating, needsReason, locate } = useCheckPosition(
   () => props.case,
   () => values.madeAt,
 )
+const unseen = useUnseen()
 const isQueued = computed(() =>
-  waiting.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
+  unseen.value.some(({ caseId, kind }) => caseId === props.case.case_id && ['check', 'failCheck'].includes(kind)),
 )
 const addedSince = computed(() => addedSinceResult(props.lines))
 const passesDespiteObjection = computed(() => !!values.passes && addedSince.value.length > 0)

@@ -4,16 +4,16 @@ import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { caseTitle } from '../../district/caseTitle'
-import { entries, enqueue } from '../../outbox/outbox'
+import { enqueue } from '../../outbox/outbox'
+import { useUnseen } from '../../outbox/unseen'
 import { t } from './words'
 
 /** 保密: buttons that set or lift a report's confidentiality. Works offline. */
 const props = defineProps<{ case: CaseView }>()
 
+const unseen = useUnseen()
 const isQueued = computed(() =>
-  entries.value.some(
-    ({ caseId, kind, state }) => caseId === props.case.case_id && kind === 'confidentiality' && state === 'waiting',
-  ),
+  unseen.value.some(({ caseId, kind }) => caseId === props.case.case_id && kind === 'confidentiality'),
 )
 
 function confirmAndSend(step: 'confidentiality' | 'confidentiality/lifting', question: string) {

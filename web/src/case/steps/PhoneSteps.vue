@@ -3,7 +3,8 @@ import { computed, defineAsyncComponent, watch } from 'vue'
 import { url } from '../../api/routes'
 import { allows } from '../../api/steps'
 import type { CaseView, OrderView } from '../../api/types'
-import { entries, enqueue } from '../../outbox/outbox'
+import { enqueue } from '../../outbox/outbox'
+import { useUnseen } from '../../outbox/unseen'
 import { hasRole } from '../../session/session'
 import Actions from '../../steps/Actions.vue'
 import { withInitialValues } from '../../steps/redaction'
@@ -50,13 +51,12 @@ const canComplete = computed(() => {
   return isSignedOffline || canCompletePart.value || allows(order, 'complete')
 })
 const isIncident = computed(() => !!props.order && props.view?.incident_id === props.order.case_id)
+const unseen = useUnseen()
 const canWithdraw = computed(
   () =>
     !!props.view?.mine &&
     allows(props.view, 'withdraw') &&
-    !entries.value.some(
-      entry => entry.caseId === props.view!.case_id && entry.kind === 'withdraw' && entry.state === 'waiting',
-    ),
+    !unseen.value.some(entry => entry.caseId === props.view!.case_id && entry.kind === 'withdraw'),
 )
 
 // Text added at the bottom of the page can trigger the danger warning at the top.

@@ -12,7 +12,8 @@ import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
 import Photos from '../../media/Photos.vue'
 import { t as voiceWords } from '../../media/voice/words'
-import { enqueue, entries, type Submission } from '../../outbox/outbox'
+import { enqueue, type Submission } from '../../outbox/outbox'
+import { useUnseen } from '../../outbox/unseen'
 import { formatDateTime } from '../../time/format'
 import ReadAloud from '../../ui/ReadAloud.vue'
 import { words } from '../../words/words'
@@ -42,13 +43,12 @@ const own = computed(() => stepWordsOf(props.case))
 const isObjecting = computed(() => values.solved === false && (!own.value || allows(props.case, 'record_dissatisfied')))
 const hasBar = !!inject(PHONE_BAR, undefined)
 const isReopening = ref(false)
-const hasUnsentStep = computed(() =>
-  entries.value.some(
-    ({ caseId, state, kind }) => caseId === props.case.case_id && state === 'waiting' && kind !== 'evidence',
-  ),
+const unseen = useUnseen()
+const hasUnseenStep = computed(() =>
+  unseen.value.some(({ caseId, kind }) => caseId === props.case.case_id && kind !== 'evidence'),
 )
 const mode = computed(() => {
-  if (hasUnsentStep.value) return null
+  if (hasUnseenStep.value) return null
   if (allows(props.case, 'answer_question')) return 'answer'
   if (allows(props.case, 'record_satisfied')) return 'rate'
   return allows(props.case, 'reopen') ? 'reopen' : null

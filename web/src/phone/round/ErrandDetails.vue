@@ -14,7 +14,7 @@ import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
-import { waiting } from '../../outbox/outbox'
+import { unseenSince } from '../../outbox/unseen'
 import { navigate } from '../../router/router'
 import { formatDateTime } from '../../time/format'
 import { localized, words } from '../../words/words'
@@ -37,7 +37,7 @@ const errand = computed((): PartialErrand | undefined => {
   return errandQuery.data.value ?? (listed?.errand ? { ...listed, errand: listed.errand } : undefined)
 })
 const isDelivery = computed(() => !!errand.value?.errand.is_delivery)
-const pendingStep = computed(() => lastUnsentStep(id, waiting.value))
+const pendingStep = computed(() => lastUnsentStep(id, unseenSince(errandQuery.at.value || roundQuery.at.value)))
 
 /** Record the office to which the paperwork was handed in. */
 async function handIn() {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref } from 'vue'
+import { computed, onBeforeUnmount, provide, ref } from 'vue'
 import { WriteEntryLimits } from '../../api/lengths'
 import { isTooShort } from '../../api/limits'
 import { useQuery } from '../../api/query'
@@ -17,6 +17,7 @@ import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
 import { entries, pendingCaseUrl, type Submission } from '../../outbox/outbox'
+import { ASKED_AT } from '../../outbox/unseen'
 import { latestEntriesUrl, readHomes, redactDiary } from '../../place/offlineLedger'
 import { navigate, id } from '../../router/router'
 import { hasRole } from '../../session/session'
@@ -70,6 +71,7 @@ onBeforeUnmount(() => {
 
 const homesQuery = readHomes()
 const roundQuery = useQuery(() => '/round')
+provide(ASKED_AT, roundQuery.at)
 const earlierEntriesQuery = useQuery(() => latestEntriesUrl(values.household || null), { stored: redactDiary })
 const reload = () => [earlierEntriesQuery, roundQuery, homesQuery].forEach(each => void each.refresh())
 const home = computed(() => homesQuery.data.value?.items.find(({ code }) => code === values.household))

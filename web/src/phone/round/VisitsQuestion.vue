@@ -4,7 +4,8 @@ import { useAction } from '../../api/action'
 import { url } from '../../api/routes'
 import type { CommitmentView } from '../../api/types'
 import { t } from '../../care/round/words'
-import { enqueue, waiting } from '../../outbox/outbox'
+import { enqueue } from '../../outbox/outbox'
+import { useUnseen } from '../../outbox/unseen'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { localized } from '../../words/words'
 
@@ -13,18 +14,20 @@ const { visits } = defineProps<{ visits: CommitmentView }>()
 const emit = defineEmits<{ answered: [] }>()
 const answering = useAction()
 const endPath = url('/round/{commitment_id}/end', visits)
-const isWaiting = computed(() =>
-  waiting.value.some(
+const unseen = useUnseen()
+const answer = computed(() =>
+  unseen.value.find(
     ({ path, body }) => path === endPath || (path === '/round/visits' && body.household === visits.household),
   ),
 )
+const isWaiting = computed(() => answer.value?.state === 'waiting')
 watch(isWaiting, () => {
   if (!isWaiting.value) emit('answered')
 })
 
-const outboxFields = (answer: string) => ({
+const outboxFields = (choice: string) => ({
   kind: 'visits' as const,
-  title: [answer, localized(visits.address)].join(' · '),
+  title: [choice, localized(visits.address)].join(' · '),
 })
 function keep() {
   const body = { household: visits.household!, every_days: visits.every_days!, about: visits.about, amends: true }
@@ -35,7 +38,7 @@ const end = () =>
 </script>
 
 <template>
-  <div class="card stack">
+  <div v-if="answer?.state !== 'arrived'" class="card stack">
     <p>
       <strong>{{ t.stillVisit(localized(visits.address)) }}</strong>
     </p>

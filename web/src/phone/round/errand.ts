@@ -67,13 +67,13 @@ export function describeErrandState({ state, ended_at: ended, lapsed, errand, du
   return errand.office ? t.withOffice(errand.office) : t.untilDay(formatFullDate(until))
 }
 
-/** Describe the errand's latest step that is still in the outbox, if any. */
-export function lastUnsentStep(id: string, waiting: Entry[]): { state: string; isFinal: boolean } | undefined {
-  const steps = waiting.filter(({ path }) => path.startsWith(`/round/${id}/`))
+/** Describe the errand's latest step that the server's answer may lack, if any. */
+export function lastUnsentStep(id: string, unseen: Entry[]): { state: string; isFinal: boolean } | undefined {
+  const steps = unseen.filter(({ path }) => path.startsWith(`/round/${id}/`))
   const last = steps.sort((one, other) => one.keptAt - other.keptAt).pop()
   if (!last) return undefined
   const { office, signed } = last.body
   const finalState = signed ? t.errandFinished : t.errandEnded
   const state = typeof office === 'string' ? t.withOffice(office) : finalState
-  return { state: `${state} · ${t.errandWaits}`, isFinal: !office }
+  return { state: last.state === 'waiting' ? `${state} · ${t.errandWaits}` : state, isFinal: !office }
 }

@@ -35,7 +35,13 @@ watchEffect(() => isLoaded.value && emit('counted', todos.value.length), { flush
 <template>
   <Teleport v-if="todoArea" :to="todoArea"><TodoRows :todos="todos" :limit /></Teleport>
   <ul v-if="ownWatches.length || endedWatches.length" class="stack">
-    <WatchCard v-for="each in ownWatches" :key="each.commitment_id" :agreement="each" @changed="watches?.refresh" />
+    <WatchCard
+      v-for="each in ownWatches"
+      :key="each.commitment_id"
+      :agreement="each"
+      :asked-at="watches?.at.value"
+      @changed="watches?.refresh"
+    />
     <EndedWatch v-for="each in endedWatches" :key="each.commitment_id" :agreement="each" />
   </ul>
   <Sheet v-if="isElder" v-model="isOpen" :title="homeWords.matters">

@@ -5,6 +5,7 @@ import { isExpired, loadCopy, type Copy } from '../../../api/copies'
 import { useCustomQuery, type Query } from '../../../api/query'
 import type { CasePage, Round, RunningCanvasses, Volunteering, Watches } from '../../../api/types'
 import { entries } from '../../../outbox/outbox'
+import { forgetSettledTasks, unseenSince } from '../../../outbox/unseen'
 import { account, hasRole } from '../../../session/session'
 import type { Entry } from '../../../storage/store'
 import { DAY_LISTS, redactDayList } from './addresses'
@@ -27,25 +28,13 @@ const ownLists = (): ListName[] =>
   (Object.keys(DAY_LISTS) as ListName[]).filter(name => hasRole('grid_worker') || !CASE_LISTS.includes(name))
 
 const known = shallowReactive(new Map<ListName, Copy<unknown>>())
-/** An entry loses its body on arrival, but it counts until the list that it changes has been read again. */
-const sent = shallowReactive(new Map<string, { entry: Entry; arrivedAt: number }>())
 
 /** Forget what is known, as when somebody else signs in. */
 export function forgetLists(): void {
   known.clear()
-  sent.clear()
 }
 
 watch(() => account.value?.account_id, forgetLists, { flush: 'sync' })
-watch(
-  entries,
-  (current, previous) => {
-    for (const entry of previous.filter(({ state }) => state === 'waiting'))
-      if (current.some(({ key, state }) => key === entry.key && state === 'arrived'))
-        sent.set(entry.key, { entry, arrivedAt: Date.now() })
-  },
-  { flush: 'sync' },
-)
 
 function keepIfNewer(name: ListName, copy: Copy<unknown> | undefined): void {
   if (copy && copy.at >= (known.get(name)?.at ?? 0)) known.set(name, copy)
@@ -57,14 +46,7 @@ export function getList<Name extends ListName>(name: Name): Lists[Name] | undefi
 }
 
 /** Return what was done on this phone and may be missing from a list. */
-export function listChangesSince(name: ListName): Entry[] {
-  const readAt = known.get(name)?.at ?? 0
-  return entries.value.flatMap(entry => {
-    if (entry.state !== 'arrived') return entry.state === 'waiting' ? entry : []
-    const arrival = sent.get(entry.key) ?? { entry, arrivedAt: entry.keptAt }
-    return arrival.arrivedAt > readAt ? arrival.entry : []
-  })
-}
+export const listChangesSince = (name: ListName): Entry[] => unseenSince(known.get(name)?.at ?? 0)
 
 /** Take up the copies on this phone. This asks nothing of the server, which logs each reading of a household. */
 export async function loadStoredLists(): Promise<void> {
@@ -80,8 +62,10 @@ function useList(name: ListName): Query<unknown> {
     stored: answer => redactDayList(name, answer),
   })
   watch([query.data, query.error], ([answer, error]) => {
-    if (answer) keepIfNewer(name, { answer, at: query.at.value })
+    if (answer && !error) known.set(name, { answer, at: query.at.value })
+    else if (answer) keepIfNewer(name, { answer, at: query.at.value })
     else if (error instanceof Problem && [403, 404].includes(error.status)) known.delete(name)
+    if (answer && name === 'round') void forgetSettledTasks(query.at.value)
   })
   return query
 }
