@@ -537,6 +537,9 @@ SENTENCES = {
     "somebody named here is on record as dead; name an heir or another person, or correct the register": (
         "所选人员中有人已登记去世。请改选继承人或其他人；如果登记有误，请先更正居民信息"
     ),
+    "somebody named here is off the register, or about to be; ask the service centre": (
+        "所选人员中有人已从居民信息中删除，或正在删除。如需继续办理，请联系社区服务中心"
+    ),
     "a party has died; name the heirs as parties, or discontinue the mediation": (
         "有当事人已去世。请把继承人登记为当事人，或者终止调解"
     ),

@@ -99,9 +99,6 @@ DELETE_ROWS = Hook[str](_SERVICE)
 # placeholder `%(rows)s`: a JSON array of objects with `person_id` and `cause`.
 SIGN_OUT = Hook[str](_SERVICE)
 
-# Statements that run when staff are about to name the persons with these `:ids` in a case.
-NAME_IN_CASE = Hook[str](_SERVICE)
-
 # Statements that run when a case is about to be placed at this `:building`. They must not wait for a lock,
 # because the case may be an emergency.
 PLACE_CASE = Hook[str](_SERVICE)

@@ -146,6 +146,13 @@ class CheckCasePersons(RegistryQuery[bool]):
     person_ids: tuple[UUID, ...]
 
 
+class KeepPersons(RegistryWritingQuery[bool]):
+    """Keep these persons on the register, because another service is about to name them."""
+
+    method: ClassVar[str] = "keep_persons"
+    person_ids: tuple[UUID, ...]
+
+
 class ListCorrections(RegistryQuery[CorrectionPage]):
     """The corrections of a person's record, with their reasons."""
 
@@ -187,7 +194,7 @@ class RevealRoll(RegistryWritingQuery[RollEntryPage]):
     limit: PageSize = 20
 
 
-class FindAdults(RegistryQuery[tuple[AdultResident, ...]]):
+class FindAdults(RegistryWritingQuery[tuple[AdultResident, ...]]):
     """The persons among these who are adults and live in the caller's community today."""
 
     method: ClassVar[str] = "find_adults"

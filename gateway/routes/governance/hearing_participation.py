@@ -1,8 +1,13 @@
 """Taking part in residents' hearings 居民听证会: registration, speeches, opinions and minutes."""
 
+from collections.abc import Mapping
+from typing import Any
+
 from contracts.governance.commands import hearings
 from contracts.governance.queries import ListRegistrations
+from contracts.registry.queries.people import KeepPersons
 from contracts.vocabulary import Role
+from gateway.app_services import principal, send_query
 from gateway.auth.access import COMMITTEE, only
 from gateway.routes.common import PHOTO, WORDS
 from gateway.routes.governance.hearings import HEARING, ORGANISERS, STEP
@@ -13,6 +18,14 @@ routes = Routes("hearings_held", "Taking part in hearings.")
 _EVERYONE = only(Role.RESIDENT, Role.COMMITTEE, Role.CLERK)
 _REGISTRATION = {"registration_id": "0b9f7f0e-6f0e-5b0c-8f3e-0d6a1f0f7c11"}
 
+
+def _keep_resident(registration: Mapping[str, Any]) -> dict[str, Any]:
+    """Keep on the register the resident whom staff are registering. Raises: `conflict`."""
+    if registration.get("person_id") and principal().has(Role.CLERK, Role.COMMITTEE):
+        send_query(KeepPersons(person_ids=(registration["person_id"],)))
+    return {}
+
+
 routes.query(f"{HEARING}/registrations", ListRegistrations, _EVERYONE, problems=("not_found",))
 routes.command(
     f"{HEARING}/registrations",
@@ -20,7 +33,8 @@ routes.command(
     _EVERYONE,
     makes="registration",
     status=201,
-    problems=(*STEP, *WORDS, "registration_over", "registered_before"),
+    work_out=_keep_resident,
+    problems=(*STEP, *WORDS, "registration_over", "registered_before", "conflict"),
     example={"capacity": "interested", "side": "for"},
 )
 routes.command(

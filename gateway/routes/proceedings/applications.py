@@ -11,14 +11,14 @@ from contracts.intake.commands.applications import (
     TakeApplication,
     VoidCertificate,
 )
-from contracts.registry.queries.people import GetOwnHome
+from contracts.registry.queries.people import CheckCasePersons, GetOwnHome, KeepPersons
 from contracts.registry.queries.reference import FindGrid
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_query
 from gateway.auth.access import CLERK, OPERATOR, PUBLIC, only
 from gateway.routes.common import STEP, WORDS
 from gateway.routes.locating import locate_report
-from gateway.routes.proceedings.persons import check_persons
+from gateway.routes.proceedings.persons import name_persons
 from gateway.routing.private_cases import record_report
 from gateway.routing.routes import Routes
 
@@ -32,7 +32,7 @@ def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
     """Check that the caller may apply for the applicant, and look up the place. Raises: Refusal."""
     caller, has_place = principal(), application.get("household") or application.get("grid")
     if not caller.has(Role.RESIDENT) or (caller.has(Role.CLERK) and has_place):
-        check_persons([application["applicant"]])
+        name_persons([application["applicant"]])
         return locate_report(application)
     if not caller.is_proven:
         raise Forbidden("to apply, sign in as a registered resident, or go to the service centre")
@@ -42,6 +42,7 @@ def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
         raise Invalid(
             "apply for yourself or your household; others apply at the service centre", field="applicant"
         )
+    send_query(KeepPersons(person_ids=(member.person_id,)))
     record_report(application)
     found = send_query(FindGrid(building=member.household))
     return {"found_grid": found.grid, "found_place": found.place}
@@ -50,7 +51,7 @@ def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
 def _check_applicant(query: Mapping[str, Any]) -> None:
     """Check that staff may ask about the applicant; intake picks out a caller's own. Raises: Refusal."""
     if query.get("applicant") and not query.get("mine"):
-        check_persons([query["applicant"]])
+        send_query(CheckCasePersons(person_ids=(query["applicant"],)))
 
 
 routes.query("/catalogue", GetCatalogue, PUBLIC)

@@ -1,13 +1,13 @@
 """The applicant, parties or petitioner of a case: intake knows their ids, and registry their names."""
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from uuid import UUID
 
 from flask import Response
 from msgspec.structs import asdict
 
 from contracts.intake.queries import GetCasePersons
-from contracts.registry.queries.people import CheckCasePersons, RevealCasePersons
+from contracts.registry.queries.people import CheckCasePersons, KeepPersons, RevealCasePersons
 from contracts.registry.views.people import CasePersonNames
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import SIGNED_IN
@@ -18,9 +18,10 @@ from gateway.routing.routes import Routes
 routes = Routes("case_persons", "The persons of an application, a dispute or a petition.")
 
 
-def check_persons(person_ids: Iterable[UUID]) -> None:
-    """Check that the caller may name these persons in a case. Raises: `not_found`."""
+def name_persons(person_ids: Collection[UUID]) -> None:
+    """Check that staff may name these persons in a case, and keep them. Raises: `not_found`, `conflict`."""
     send_query(CheckCasePersons(person_ids=tuple(person_ids)))
+    send_query(KeepPersons(person_ids=tuple(person_ids)))
 
 
 @routes.view(

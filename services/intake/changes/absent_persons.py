@@ -6,7 +6,7 @@ import sqlalchemy as sa
 
 from chassis.data.table_store import TableStore
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.refusal import Invalid
+from chassis.refusal import Conflict, Invalid
 from contracts.intake.views.absences import AbsenceCause
 from contracts.intake.views.proceedings import PersonPart
 from services.intake.case.lifecycle.advancing import Outcome
@@ -31,7 +31,8 @@ class AbsenceStore(TableStore[UUID, Absence], table=absent_persons, upsert=True)
 def admit_persons(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
     """Return a step whose case has the absences of the persons that it has just named.
 
-    Raises: Invalid if one of them has died, unless the step reports a danger or violence.
+    Raises: Invalid if one of them has died, and Conflict if a newly named one was deleted, unless the step
+    reports a danger or violence.
     """
     case = step.case
     named = () if case.proceeding is None else case.proceeding.persons
@@ -44,6 +45,9 @@ def admit_persons(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outcom
             continue
         if absence.cause is AbsenceCause.DECEASED and not _is_emergency(case, before):
             _refuse(person.part)
+        is_new = before is None or all(e.person_id != person.person_id for e in get_record(before).persons)
+        if absence.cause is AbsenceCause.DELETED and is_new and not _is_emergency(case, before):
+            raise Conflict("somebody named here is off the register, or about to be; ask the service centre")
         case = set_absence(case, absence)
     return step._replace(case=case)
 

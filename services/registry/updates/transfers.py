@@ -104,7 +104,7 @@ def undo_transfer(done: Transfer, uow: UnitOfWork) -> None:
         change_facts(person_id, uow, tenure=tenure)
     _review_accounts((*done.ended, *done.begun), uow)
     for person_id in done.new_persons:
-        if not is_owner_in_use(uow.connection, person_id):
+        if uow.store(PersonStore).get(person_id) and not is_owner_in_use(uow.connection, person_id):
             record_deletion(Deletion(person_id=person_id, deleted_at=uow.now, callers=()), uow)
 
 

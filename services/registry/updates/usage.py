@@ -1,4 +1,7 @@
-"""Finds out whether a person whom an update has added can be removed again without loss."""
+"""Finds out whether a person whom an update has added can be removed again without loss.
+
+The caller has locked the person, so that no other service can name them meanwhile.
+"""
 
 from uuid import UUID
 
@@ -7,6 +10,7 @@ from sqlalchemy import Connection
 
 _IS_IN_USE = sa.text("""
 SELECT EXISTS (SELECT FROM account WHERE account_id = :id)
+    OR EXISTS (SELECT FROM person WHERE person_id = :id AND is_named_elsewhere)
     OR EXISTS (SELECT FROM roll_elector WHERE person_id = :id)
     OR EXISTS (SELECT FROM roll_ruling WHERE person_id = :id)
     OR (SELECT count(*) FROM ownership WHERE person_id = :id) > :own_ownerships
@@ -14,7 +18,7 @@ SELECT EXISTS (SELECT FROM account WHERE account_id = :id)
     OR EXISTS (SELECT FROM commitment WHERE person_id = :id)
     OR EXISTS (SELECT FROM diary_entry WHERE person_id = :id)
     OR EXISTS (SELECT FROM diary_version WHERE person_id = :id)
-    OR EXISTS (SELECT FROM canvass_target WHERE person_id = :id)
+    OR EXISTS (SELECT FROM canvass_target WHERE person_id = :id AND (is_done OR is_not_home))
     OR EXISTS (SELECT FROM data_request WHERE person_id = :id)
     OR EXISTS (SELECT FROM phone_change WHERE person_id = :id)
     OR EXISTS (SELECT FROM party_offer WHERE person_id = :id)

@@ -18,6 +18,7 @@ from services.registry.care.canvasses.repository import Targets
 from services.registry.care.rounds.matters import DEPARTURES, FOLLOWED
 from services.registry.hooks import (
     APPLY_PERSON_CHANGES,
+    DELETE_PLACE_ROWS,
     DELETE_ROWS,
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
@@ -44,6 +45,10 @@ CANVASSES = Feature(
         TRANSFER_BUILDINGS.attach(following.follow_buildings),
         ERASE_MENTIONS.attach(_erase_door_notes, following.report_deletion),
         DELETE_ROWS.attach("DELETE FROM canvass_target WHERE person_id = ANY(:ids)"),
+        DELETE_PLACE_ROWS.attach(
+            "DELETE FROM canvass_target WHERE household = ANY(:codes)",
+            "DELETE FROM canvass_part WHERE building = ANY(:codes)",
+        ),
         ENCRYPTED_TABLES.attach(
             EncryptedTable("canvass", "canvass_id", ("title", "office", "questions", "closings")),
             EncryptedTable("canvass_target", "target_id", ("premises", "answers")),

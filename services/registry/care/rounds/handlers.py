@@ -82,7 +82,7 @@ def take_errand(command: TakeErrand, uow: UnitOfWork) -> CommitmentReceipt:
         raise UnknownHousehold(household=command.household)
     if (
         command.person_id is not None
-        and residents.find_person_home(uow.connection, command.person_id) != home
+        and residents.find_person_home(uow.connection, command.person_id, keep=True) != home
     ):
         raise Invalid("this person does not live in this household", field="person_id")
     at = resolve_offline_time(command.done_at, after=uow.now - MAX_AGE, now=uow.now) or uow.now
@@ -414,7 +414,7 @@ def load_place_for_carer(code: str, uow: UnitOfWork) -> tuple[Home, Carer]:
 def load_home_for_carer(person_id: UUID, uow: UnitOfWork) -> tuple[Home, Carer]:
     """Load the home of a person whom the caller looks after. Raises: Forbidden, UnknownPerson."""
     require_carer(uow.principal)
-    home = residents.find_person_home(uow.connection, person_id)
+    home = residents.find_person_home(uow.connection, person_id, keep=True)
     by = None if home is None else find_carer(uow.principal, community=home.community, grid=home.grid)
     if home is None or by is None:
         raise UnknownPerson

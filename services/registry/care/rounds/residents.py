@@ -24,9 +24,10 @@ _residence, _person = models.residences.c, models.persons.c
 _LIVING = sa.select(_residence.person_id, _residence.household, _residence.relation).where(
     _person.person_id == _residence.person_id, _residence.valid_to.is_(None), _person.died_on.is_(None)
 )
-_HAS_LIVED = sa.text(
-    "SELECT EXISTS (SELECT FROM residence WHERE person_id = :person_id AND household = :household)"
-)
+_HAS_LIVED = sa.text("""
+SELECT true FROM residence JOIN person USING (person_id)
+WHERE person_id = :person_id AND household = :household FOR KEY SHARE OF person
+""")
 # An open page reloads after every change, so access is logged only once a day.
 _LOG_ACCESS = sa.text("""
 INSERT INTO reveal (person_id, revealed_to, fields, reason)
@@ -39,9 +40,14 @@ AND CAST(person_id AS text) <> :by AND NOT EXISTS (
 """)
 
 
-def find_person_home(connection: Connection, person_id: UUID | None) -> Home | None:
-    """Return a person's home; None if they have died or are not on the register."""
-    row = connection.execute(_LIVING.where(_residence.person_id == person_id)).first()
+def find_person_home(connection: Connection, person_id: UUID | None, *, keep: bool = False) -> Home | None:
+    """Return a person's home; None if they have died or are not on the register.
+
+    With `keep`, it waits for a removal that is under way, and none begins until the transaction ends.
+    """
+    query = _LIVING.where(_residence.person_id == person_id)
+    locking = query.with_for_update(read=True, key_share=True, of=models.persons)
+    row = connection.execute(locking if keep else query).first()
     return None if row is None else find_home(connection, row.household)
 
 
@@ -59,7 +65,7 @@ def list_by_household(
 
 
 def has_lived_in(connection: Connection, person_id: UUID, household: str | None) -> bool:
-    """Return whether a person is or was registered in a household."""
+    """Return whether a person is or was registered in a household, and keep them from being removed."""
     return bool(connection.scalar(_HAS_LIVED, {"person_id": person_id, "household": household}))
 
 

@@ -42,7 +42,7 @@ def agree(command: AgreeWatch, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownPerson, Invalid, EvidenceMissing.
     """
     home, by = load_home_for_carer(command.person_id, uow)
-    if not all(residents.find_person_home(uow.connection, each) for each in command.neighbours):
+    if not all(residents.find_person_home(uow.connection, each, keep=True) for each in command.neighbours):
         raise UnknownPerson
     agreed = watch.agree(command, home, by=by, now=uow.now)
     relatives.enter_relative(command, uow)

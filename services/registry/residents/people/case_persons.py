@@ -16,7 +16,6 @@ from contracts.procedures import CENTRE
 from contracts.registry.queries.people import CheckCasePersons, RevealCasePersons
 from contracts.registry.views.people import CasePersonName, CasePersonNames
 from services.registry import metrics
-from services.registry.hooks import NAME_IN_CASE
 from services.registry.places.locating import join_names
 from services.registry.residents.people import caller_handlers, caller_repository, reads, repository
 from services.registry.residents.people.caller_repository import Callers
@@ -34,8 +33,6 @@ SELECT name_zh FROM place JOIN unnest(ARRAY[
 def check_case_persons(database: Database, principal: Principal, query: CheckCasePersons) -> bool:
     """Check that a community's staff name only recorded callers and residents of their own community.
 
-    Registry hears of a case's persons only here, so the features that must know are told.
-
     Raises: UnknownPerson.
     """
     with database.reading() as connection:
@@ -47,9 +44,6 @@ def check_case_persons(database: Database, principal: Principal, query: CheckCas
             community = reads.find_person_community(connection, person_id)
             if community is None or not (community in own or principal.has(*CENTRE)):
                 raise UnknownPerson
-    with database.autocommitting() as connection:
-        for statement in NAME_IN_CASE.collect():
-            connection.execute(sa.text(statement), {"ids": list(query.person_ids)})
     return True
 
 

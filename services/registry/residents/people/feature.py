@@ -16,6 +16,7 @@ from services.registry.residents.people import (
     correction_handlers,
     fact_handlers,
     homes,
+    keeping,
     lookup,
     queries,
     search,
@@ -27,6 +28,7 @@ PEOPLE = Feature(
     queries=(
         *queries.QUERIES,
         *case_persons.QUERIES,
+        *keeping.QUERIES,
         *search.QUERIES,
         *lookup.QUERIES,
         *homes.QUERIES,

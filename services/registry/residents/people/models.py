@@ -19,6 +19,7 @@ persons = sa.Table(
     sa.Column("died_on", sa.Date),
     sa.Column("id_kind", sa.Text, nullable=False, server_default="identity_card"),
     sa.Column("facts", BYTEA),
+    sa.Column("is_named_elsewhere", sa.Boolean, nullable=False, server_default=sa.false()),
 )
 
 # `earlier` has the values that were replaced, as JSON.

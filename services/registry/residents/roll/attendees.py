@@ -14,6 +14,7 @@ from contracts.registry.views.people import AdultResident, NamedPerson, NamedPer
 from services.registry import metrics
 from services.registry.residents.people import reads
 from services.registry.residents.people.authority import require_managed_community
+from services.registry.residents.people.keeping import mark_named
 from services.registry.residents.people.repository import log_reveal
 from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import get_person_settings
@@ -37,11 +38,16 @@ WHERE p.person_id = ANY(:ids) ORDER BY r.household, p.person_id
 
 
 def find_adults(database: Database, principal: Principal, query: FindAdults) -> tuple[AdultResident, ...]:
-    """Return which of the given persons are on the community's roll of adults today. Raises: Forbidden."""
+    """Return which of the given persons are on the community's roll of adults today, and keep them.
+
+    Raises: Forbidden.
+    """
     params = {"ids": list(query.person_ids), "community": require_managed_community(principal)}
-    with database.reading() as connection:
+    with database.autocommitting() as connection:
         rows = connection.execute(_ADULTS, {**params, "today": to_local_day(cell_now(connection))})
-        return tuple(AdultResident(**row) for row in rows.mappings())
+        adults = [AdultResident(**row) for row in rows.mappings()]
+        kept = mark_named(connection, [each.person_id for each in adults])
+    return tuple(each for each in adults if each.person_id in kept)
 
 
 def reveal_names(database: Database, context: Context, query: RevealNames) -> NamedPersons:

@@ -38,6 +38,7 @@ from services.registry.residents.electors.looks import log_access
 from services.registry.residents.electors.namesakes import LIVES_ELSEWHERE, NamedAdult
 from services.registry.residents.electors.repository import list_open_committees
 from services.registry.residents.people.homes import build_address_pattern
+from services.registry.residents.people.keeping import mark_named
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore
 from services.registry.residents.roll import repository
@@ -92,7 +93,7 @@ def describe_electors(
     with database.writing(context) as uow:
         electorate = _load_electorate(uow, query.community)
         ids = [each for each in dict.fromkeys(query.person_ids) if each in electorate.households]
-        persons = PersonStore.find(uow.connection, ids)
+        persons = PersonStore.find(uow.connection, mark_named(uow.connection, ids))
         log_access(uow, persons, fields=("name",), reason=_PUBLICATION)
     names = electorate.build_published_names()
     return tuple(

@@ -7,29 +7,34 @@ import pytest
 import sqlalchemy as sa
 from hypothesis import HealthCheck, event, given, settings
 from hypothesis import strategies as st
+from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.refusal import NotFound
+from contracts.registry.commands.canvasses import EndCanvass
 from contracts.registry.commands.imports import UndoImport
 from contracts.registry.commands.people import CorrectPerson
 from contracts.registry.events import PersonChanged, PersonDeleted
+from contracts.registry.queries.canvasses import GetCanvass
 from contracts.registry.queries.imports import ListImports
-from contracts.registry.queries.people import CheckCasePersons
+from contracts.registry.queries.people import KeepPersons
+from contracts.registry.views.canvasses import CanvassResult, CanvassSubject
 from contracts.registry.views.import_undo import KeptReason, RecentImports, UndoState
 from contracts.registry.views.people import ImportKind
 from contracts.registry.views.sessions import SessionEnd
 from contracts.vocabulary import Role
 from services.registry.accounts.codes.queries import refresh_account
 from services.registry.accounts.sessions.phone_handlers import notify_old_numbers
+from services.registry.care.canvasses.queries import get_canvass
 from services.registry.privacy.deletion import delete_person
 from services.registry.residents.changes.handlers import apply_person_changes
 from services.registry.residents.imports.runner import IMPORTS
 from services.registry.residents.imports.undo import applying
 from services.registry.residents.imports.undo.handlers import UNDOS
 from services.registry.residents.imports.undo.queries import list_imports
-from services.registry.residents.people.case_persons import check_case_persons
+from services.registry.residents.people.keeping import keep_persons
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.phone_changes import find_unconfirmed
 from services.registry.residents.people.repository import PersonStore, log_reveal
@@ -37,11 +42,13 @@ from services.registry.residents.property.buildings import BuildingRecords
 from services.registry.service import COMMANDS
 from tests.integration.registry.accounts import test_sessions as sessions
 from tests.integration.registry.accounts.test_sessions import Resident, codes_file, resident  # noqa: F401 - fixtures
+from tests.integration.registry.care import test_canvasses as checks
 from tests.integration.registry.conftest import REFERENCE
 from tests.integration.registry.residents.importing import an_import, run_import
 from tests.integration.registry.residents.test_import_jobs import started
 from tests.integration.registry.residents.test_imports import CLERK, FOREIGNER, HOME, NEXT_DOOR, UNITS, a_csv
 from tests.support.messages import a_command, answer_of, rows
+from tests.support.migrations import run_again
 from tests.support.tables import empty
 from tests.unit.registry.neighbours import an_id_number
 
@@ -201,6 +208,59 @@ def test_imports_that_are_undone_in_reverse_order_leave_the_register_as_it_was(
         assert not listed(founded, import_id).items[0].may_undo
 
 
+def read_check(database: Database, canvass_id: UUID) -> tuple[Any, ...]:
+    """Return what the clerk sees of a check, without its ids."""
+    view = get_canvass(database, CLERK, GetCanvass(canvass_id=canvass_id))
+    return view.counts, {replace(each, target_id=UUID(int=0)) for each in view.targets}
+
+
+@settings(suppress_health_check=list(HealthCheck), deadline=None, max_examples=15)
+@given(
+    newcomers=st.lists(st.builds(a_row, st.integers(1, 4), _HOMES), min_size=1, unique_by=lambda row: row[4]),
+    subject=st.sampled_from([CanvassSubject.PEOPLE, CanvassSubject.DOORS]),
+    is_ended=st.booleans(),
+)
+def test_an_import_and_its_undoing_equal_no_import_although_a_check_has_listed_it(
+    founded: Database, newcomers: list[tuple[str, ...]], subject: CanvassSubject, *, is_ended: bool
+) -> None:
+    def start_check() -> UUID:
+        canvass_id = UUID(checks.start(founded, subject=subject, places=())["canvass_id"])
+        if is_ended:
+            assert "code" not in send(founded, EndCanvass(command_id=uuid4(), canvass_id=canvass_id))
+        return canvass_id
+
+    empty(founded, but=REFERENCE | {"removed_place"})
+    imported(founded, a_row(0, relation="户主"))
+    twin = read_register(founded), read_check(founded, start_check())
+    import_id = imported(founded, *newcomers)
+    check = start_check()
+    undo(founded, import_id)
+    apply_person_changes(founded)
+    assert (read_register(founded), read_check(founded, check)) == twin
+
+
+def test_a_check_of_nothing_but_an_imported_building_stays_and_lists_nobody(founded: Database) -> None:
+    import_id = imported(founded, a_row(0, NEW_HOME))
+    check = UUID(checks.start(founded, places=())["canvass_id"])
+    undo(founded, import_id)
+    assert (persons(founded), read_check(founded, check)[1]) == ({}, set())
+    assert kept(founded, import_id) == [(None, KeptReason.IN_USE)]
+
+
+def test_whom_a_check_has_found_not_at_home_stays(estate: Database) -> None:
+    import_id = imported(estate, a_row(0))
+    checks.start(estate)
+    send(estate, checks.an_answer(estate, CanvassResult.NOT_HOME), checks.WORKER)
+    assert kept(estate, import_id) == [("安*", KeptReason.VISITED)]
+
+
+def test_whom_a_case_named_before_the_upgrade_stays(estate: Database) -> None:
+    import_id = imported(estate, a_row(0))
+    execute(estate, "UPDATE import_entry SET is_in_case = true")
+    run_again(estate, "services.registry.migrations.versions.0107_named_persons")
+    assert kept(estate, import_id) == [("安*", KeptReason.IN_USE)]
+
+
 def test_the_preview_changes_nothing_and_the_undoing_is_on_record(founded: Database) -> None:
     import_id = imported(founded, a_row(0, NEW_HOME), a_row(1))
     before = read_register(founded)
@@ -309,7 +369,7 @@ def _visit_home(database: Database, _person_id: UUID) -> None:
 ACTS: dict[KeptReason, Callable[[Database, UUID], object]] = {
     KeptReason.EDITED: _edit,
     KeptReason.VISITED: _visit_home,
-    KeptReason.IN_USE: lambda db, who: check_case_persons(db, CLERK, CheckCasePersons(person_ids=(who,))),
+    KeptReason.IN_USE: lambda db, who: keep_persons(db, Context.for_system(), KeepPersons(person_ids=(who,))),
     KeptReason.LATER_IMPORT: lambda db, _: imported(db, a_row(0, allowance="是"), correct=True),
     KeptReason.ON_ROLL: lambda db, who: execute(
         db,

@@ -11,7 +11,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from contracts.envelope import uuid7
 from contracts.registry.events import PersonDeleted, Tier
 from contracts.registry.views.people import Relation
-from services.registry.hooks import APPLY_EMERGENCY_CONTACT, DELETE_ROWS
+from services.registry.hooks import APPLY_EMERGENCY_CONTACT, DELETE_PLACE_ROWS, DELETE_ROWS
 from services.registry.places.district.removal import remove_places
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.residents.changes.handlers import apply_at_once
@@ -42,7 +42,7 @@ DELETE FROM organisation_owner WHERE organisation_id IN (
 _DELETE_RESIDENCES = sa.text("DELETE FROM residence WHERE person_id = ANY(:ids)")
 _END_RETURNS = sa.text("DELETE FROM residence WHERE person_id = ANY(:ids) AND valid_to IS NULL")
 _UNQUEUE = sa.text("DELETE FROM person_change WHERE person_id = ANY(:ids)")
-# Another service can know a person without an account or a case only by a disclosure or an event.
+# Another service can know a person whom it does not name only by a disclosure or an event.
 _KNOWN_ELSEWHERE = sa.text(
     "SELECT person_id FROM reveal WHERE person_id = ANY(:ids) "
     "UNION SELECT person_id FROM person_sequence WHERE person_id = ANY(:ids)"
@@ -185,5 +185,8 @@ def _remove_places(plan: UndoPlan, uow: UnitOfWork) -> None:
     execute_for(
         uow.connection, _DELETE_GROUPS, [f"{each.place}-rg" for each in written if each.has_new_group]
     )
+    for part in iter_batches(homes):
+        for statement in DELETE_PLACE_ROWS.collect():
+            uow.connection.execute(sa.text(statement), {"codes": part})
     execute_for(uow.connection, _DELETE_PLACES, [*homes, *doorways])
     remove_places([each.value for each in PlaceStore.find(uow.connection, buildings).values()], uow)

@@ -6,7 +6,6 @@ from services.registry.hooks import (
     DELETE_ROWS,
     DELETE_UNREADABLE,
     ENCRYPTED_TABLES,
-    NAME_IN_CASE,
     PLACE_CASE,
     EncryptedTable,
 )
@@ -35,7 +34,6 @@ IMPORT_UNDO = Feature(
         "What an import wrote is compared with the register as it stands when it is undone."
     ),
     hooks=(
-        NAME_IN_CASE.attach("UPDATE import_entry SET is_in_case = true WHERE person_id = ANY(:ids)"),
         PLACE_CASE.attach(_MARK_BUILDING),
         DELETE_ROWS.attach("DELETE FROM import_entry WHERE person_id = ANY(:ids)"),
         ENCRYPTED_TABLES.attach(EncryptedTable("import_entry", "entry_id", ("content",))),

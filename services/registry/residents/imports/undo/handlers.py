@@ -31,7 +31,13 @@ from services.registry.residents.people.authority import require_import_communit
 
 log = structlog.get_logger()
 
-# A sign-in and a correction lock the person too, so neither slips in between the plan and its writing.
+# An answer at the door locks its target. A sign-in, a correction and whatever names somebody in another
+# service lock the person. So none of them slips in between the plan and its writing.
+_LOCK_TARGETS = sa.text("""
+SELECT FROM canvass_target WHERE NOT is_done AND building IN (
+    SELECT building FROM import_entry WHERE import_id = :import_id AND building = ANY(:buildings)
+) ORDER BY target_id FOR UPDATE
+""")
 _LOCK_PERSONS = sa.text("""
 SELECT FROM person WHERE person_id IN (
     SELECT person_id FROM import_entry WHERE import_id = :import_id AND building = ANY(:buildings)
@@ -84,7 +90,8 @@ def _run(undo: Undo, uow: UnitOfWork, _database: Database) -> None:
     lock_definitions(connection)
     community = require_import_community(undo.principal, correct=record.correct)
     buildings = repository.list_buildings(connection, community)
-    connection.execute(_LOCK_PERSONS, {"import_id": undo.import_id, "buildings": buildings})
+    for lock in (_LOCK_TARGETS, _LOCK_PERSONS):
+        connection.execute(lock, {"import_id": undo.import_id, "buildings": buildings})
     plan = plan_undo(connection, record, buildings)
     prefer_indexes(connection)
     apply_undo(plan, uow)

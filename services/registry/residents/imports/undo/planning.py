@@ -173,12 +173,7 @@ def _find_uses(connection: Connection, plan: UndoPlan, added: list[UUID]) -> dic
     """Return those of the added persons who cannot be removed, with the reason."""
     ending = {(o.person_id, o.unit_id, o.valid_from) for unit in plan.units for o in unit.after - unit.before}
     owners = [row.person_id for row in select_for(connection, _OWNED, added) if tuple(row) not in ending]
-    in_cases = [each.person_id for each in plan.entries if each.is_in_case and each.person_id]
-    return (
-        dict.fromkeys(in_cases, KeptReason.IN_USE)
-        | usage.find_used_persons(connection, added)
-        | dict.fromkeys(owners, KeptReason.OWNS_PROPERTY)
-    )
+    return usage.find_used_persons(connection, added) | dict.fromkeys(owners, KeptReason.OWNS_PROPERTY)
 
 
 def _find_taken_numbers(connection: Connection, written: Collection[PersonWritten]) -> set[UUID]:
@@ -227,6 +222,9 @@ def _plan_places(connection: Connection, plan: UndoPlan) -> None:
     occupied = _find_occupied(connection, plan, names)
     used = occupied | _plan_vacancies(connection, plan) | usage.find_used_places(connection, names)
     used |= {each.building for each in plan.entries if each.is_in_case and each.entry_id in written}
+    used |= usage.find_last_parts(
+        connection, [each.place for each in written.values() if each.place in names]
+    )
     places = {row.code: row for row in select_for(connection, _PLACES, names)}
     staying = [code for code, row in places.items() if code in used or names.get(code) != row.name_zh]
     while staying:

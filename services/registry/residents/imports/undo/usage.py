@@ -22,7 +22,7 @@ WITH named (person_id, rank, reason) AS (
     UNION ALL SELECT person_id, 2, 'on_roll' FROM roll_ruling
     UNION ALL SELECT person_id, 3, 'visited' FROM diary_entry WHERE confidential IS NOT TRUE
     UNION ALL SELECT person_id, 3, 'visited' FROM commitment WHERE confidential IS NOT TRUE
-    UNION ALL SELECT person_id, 3, 'visited' FROM canvass_target
+    UNION ALL SELECT person_id, 3, 'visited' FROM canvass_target WHERE is_done OR is_not_home
     UNION ALL SELECT person_id, 4, 'edited' FROM person_correction WHERE reason <> ALL(:own_reasons)
     UNION ALL SELECT person_id, 5, 'in_use' FROM diary_entry
     UNION ALL SELECT person_id, 5, 'in_use' FROM diary_version
@@ -34,7 +34,7 @@ WITH named (person_id, rank, reason) AS (
     UNION ALL SELECT person_id, 5, 'in_use' FROM service_approval
     UNION ALL SELECT person_id, 5, 'in_use' FROM register_update WHERE submitted_by <> :register
     UNION ALL SELECT person_id, 5, 'in_use' FROM phone_change WHERE confirmed_by IS NOT NULL
-    UNION ALL SELECT person_id, 5, 'in_use' FROM reveal WHERE reason LIKE '选举中记录或公布姓名%'
+    UNION ALL SELECT person_id, 5, 'in_use' FROM person WHERE is_named_elsewhere
     UNION ALL SELECT account_id, 5, 'in_use' FROM party_secretary
 )
 SELECT DISTINCT ON (person_id) person_id, reason FROM named
@@ -68,12 +68,16 @@ _IN_LATER_IMPORTS = sa.text("""
 SELECT DISTINCT person_id FROM import_entry
 WHERE person_id = ANY(:ids) AND import_id <> :import_id AND imported_at >= :since
 """)
+# A check that merely lists a home is no use of it.
 _PLACES = sa.text("""
+WITH reached AS (
+    SELECT household, building FROM canvass_target
+    WHERE is_done OR is_not_home OR report_id IS NOT NULL OR premises IS NOT NULL
+)
 SELECT DISTINCT code FROM (
     SELECT household FROM diary_entry UNION ALL SELECT household FROM diary_version
     UNION ALL SELECT household FROM commitment
-    UNION ALL SELECT household FROM canvass_target UNION ALL SELECT building FROM canvass_target
-    UNION ALL SELECT building FROM canvass_part
+    UNION ALL SELECT household FROM reached UNION ALL SELECT building FROM reached
     UNION ALL SELECT building FROM register_update WHERE submitted_by <> :register
     UNION ALL SELECT paused_household FROM register_update
     UNION ALL SELECT doorway FROM service_card UNION ALL SELECT place FROM party_link
@@ -84,6 +88,9 @@ SELECT DISTINCT code FROM (
     UNION ALL SELECT jsonb_array_elements_text(places) FROM announcement
 ) AS named (code) WHERE code = ANY(:ids)
 """)
+_LAST_PARTS = sa.text(
+    "SELECT min(building) FROM canvass_part GROUP BY canvass_id HAVING bool_and(building = ANY(:buildings))"
+)
 
 
 def find_used_persons(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, KeptReason]:
@@ -123,3 +130,8 @@ def find_in_later_imports(
 def find_used_places(connection: Connection, codes: Collection[str]) -> set[str]:
     """Return the places that anything but residents, units and the places inside them refers to."""
     return {row[0] for row in select_for(connection, _PLACES, codes, register=_REGISTER)}
+
+
+def find_last_parts(connection: Connection, buildings: Collection[str]) -> set[str]:
+    """Return a building for each check that lies wholly in these, since it would vanish without any."""
+    return set(connection.scalars(_LAST_PARTS, {"buildings": list(buildings)}))
