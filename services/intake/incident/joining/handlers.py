@@ -5,11 +5,10 @@ from datetime import timedelta
 from uuid import UUID
 
 import sqlalchemy as sa
-from sqlalchemy.dialects.postgresql import array
 
 from chassis.context import Context
 from chassis.data.engine import Database
-from chassis.data.sql import Condition, Query, equals_any, text_at
+from chassis.data.sql import Query, equals_any
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.processing.commands import command
@@ -26,6 +25,7 @@ from services.intake.case.model.states import UNRESOLVED, By, Step
 from services.intake.case.steps import restoring
 from services.intake.case.store.repository import OF_CASE, CaseStore, StoredTimelines, Timeline
 from services.intake.case.store.saving import load_for_command, save
+from services.intake.incident.coverage import is_in_area
 from services.intake.incident.incident import Incident
 from services.intake.incident.joining.attaching import attach, find_incident_to_join
 from services.intake.incident.joining.matching import match_incident, must_stay_separate, needs_manual_merge
@@ -103,7 +103,7 @@ def _select_candidates(incident: Incident) -> Query:
             c.category.is_(None),
             has_flag(Flag.OUTAGE) if incident.cuts_supply else c.category == incident.category,
         ),
-        _is_in_area(incident),
+        is_in_area(incident),
     )
 
 
@@ -121,19 +121,8 @@ def _select_doubtful(incident: Incident) -> Query:
         sa.or_(
             c.confidential_by.is_not(None),
             c.documents.contains([{"kind": "sound"}]),
-            sa.and_(~_is_in_area(incident), c.aside_at <= last_change.scalar_subquery()),
+            sa.and_(~is_in_area(incident), c.aside_at <= last_change.scalar_subquery()),
         )
-    )
-
-
-def _is_in_area(incident: Incident) -> Condition:
-    """Return `JoinTarget.covers` as an SQL condition."""
-    building = text_at(c.building, "code")
-    return sa.case(
-        (building.is_(None), equals_any(c.grid, incident.grids)),
-        else_=array([building, c.grid, c.community]).overlap(
-            sa.literal(list(incident.places), sa.ARRAY(sa.Text))
-        ),
     )
 
 

@@ -18,6 +18,7 @@ from services.intake.case.model.states import UNRESOLVED, State
 from services.intake.case.model.tables import cases, merged_answer
 from services.intake.case.store.merged import HOUSEHOLD, IS_UNCHECKED_GUEST, MAIN_ID, MEMBERS
 from services.intake.case.store.repository import CaseStore
+from services.intake.incident.coverage import is_in_area
 from services.intake.incident.incident import Incident
 from services.visibility import Visibility
 
@@ -129,7 +130,7 @@ def load_log(connection: Connection, main_id: UUID) -> list[IncidentLogEntry]:
 
 
 def list_dangers(connection: Connection, incident: Incident) -> list[Case]:
-    """Return the dangers in the incident's grids and period, each with its repair if that is unfinished."""
+    """Return the dangers in the incident's area and period, each with its repair if that is unfinished."""
     return CaseStore.fetch(connection, _DANGERS.where(_is_in_area_and_period(incident)))
 
 
@@ -171,7 +172,9 @@ def load_answers(
 def _is_in_area_and_period(incident: Incident) -> Condition:
     until = inline("infinity") if incident.ended_at is None else incident.ended_at
     return sa.and_(
-        equals_any(c.grid, incident.grids), c.reported_at.between(incident.starts_at - _LEAD_TIME, until)
+        equals_any(c.grid, incident.grids),
+        is_in_area(incident),
+        c.reported_at.between(incident.starts_at - _LEAD_TIME, until),
     )
 
 

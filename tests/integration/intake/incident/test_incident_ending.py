@@ -58,11 +58,15 @@ ONE, TWO, THREE = BUILDINGS = tuple(f"c01-g01-b0{n}" for n in (1, 2, 3))
 HOTLINE = somebody("hotline")
 
 
-@pytest.fixture
-def main(intake):
+def define_buildings(intake):
     grid = dict(places())["place:c01-g01"]
     defined = (replace(grid, code=each, tier=Tier.BUILDING, parent=grid.code) for each in BUILDINGS)
     intake.tell("registry", *((f"place:{each.code}", each) for each in defined))
+
+
+@pytest.fixture
+def main(intake):
+    define_buildings(intake)
     return opened(intake, "c01", category="0202", starts_at=in_hours(-1))
 
 

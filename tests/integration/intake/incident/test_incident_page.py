@@ -28,6 +28,7 @@ from tests.integration.intake.district import (
     reported,
     somebody,
 )
+from tests.integration.intake.incident.test_incident_ending import ONE, TWO, Home, define_buildings
 from tests.integration.intake.incident.test_incident_running import complete, opened, take
 
 
@@ -68,6 +69,15 @@ def test_dangers_stand_apart_and_other_reports_can_be_added(intake) -> None:
     intake.ask((a_merging(other, main), DISPATCHER))
     assert listed(intake, main) == [other.case_id]
     assert [each.orders for each in page(intake, main).recalled] == [1]
+
+
+def test_an_incident_does_not_count_what_lies_in_another_building_of_its_grid(intake) -> None:
+    define_buildings(intake)
+    main = opened(intake, ONE)
+    dangers = [Home(intake, each, danger=True, text="有人被困在地下室").case for each in (ONE, TWO)]
+    others = [Home(intake, each, category="0202", text="楼前的路灯不亮了").case for each in (ONE, TWO)]
+    assert [each.case_id for each in page(intake, main).dangers] == [dangers[0].case_id]
+    assert listed(intake, main, unjoined=True) == [others[0].case_id]
 
 
 def test_notes_are_for_staff_and_the_page_for_those_concerned(intake) -> None:

@@ -1,0 +1,21 @@
+"""The SQL for the cases that lie in an incident's area."""
+
+import sqlalchemy as sa
+from sqlalchemy.dialects.postgresql import array
+
+from chassis.data.sql import Condition, equals_any, text_at
+from services.intake.case.model.tables import cases
+from services.intake.incident.incident import Incident
+
+c = cases.c
+
+
+def is_in_area(incident: Incident) -> Condition:
+    """Return `JoinTarget.covers` as an SQL condition."""
+    building = text_at(c.building, "code")
+    return sa.case(
+        (building.is_(None), equals_any(c.grid, incident.grids)),
+        else_=array([building, c.grid, c.community]).overlap(
+            sa.literal(list(incident.places), sa.ARRAY(sa.Text))
+        ),
+    )
