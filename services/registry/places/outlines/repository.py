@@ -6,16 +6,16 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
-from chassis.data.sql import (
-    equals_any,
-    inline,
-)
+from chassis.data.clock import cell_now
+from chassis.data.sql import equals_any, inline
 from chassis.data.table_store import TableStore
+from chassis.local_time import to_local_day
 from contracts.registry.views.outlines import Position
 from services.registry.places.organisation.models import places
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.places.outlines.outline import Outline
+from services.registry.places.outlines.succession import draw_present
 from services.registry.sql import TODAY, is_valid_on
 
 metadata = sa.MetaData()
@@ -34,6 +34,7 @@ _OF_TODAY = (
     .where(is_valid_on(places, TODAY))
     .order_by(outlines.c.code)
 )
+_UNITS = "WHERE tier IN ('community', 'grid') ORDER BY code"
 _OUTLINED = """
 WHERE tier IN ('community', 'grid')
 AND (valid_to IS NULL OR (cell_now() AT TIME ZONE 'Asia/Shanghai')::date < valid_to) ORDER BY code
@@ -55,8 +56,11 @@ class OutlineStore(TableStore[str, Outline], table=outlines, upsert=True):
 
 
 def list_current_outlines(connection: Connection) -> list[Outline]:
-    """Return the outlines of the places that exist today, by code."""
-    return OutlineStore.fetch(connection, _OF_TODAY)
+    """Return the outlines of the places that exist today, with what they have taken over, by code."""
+    known = {each.value.code: each.value for each in PlaceStore.read(connection, _UNITS, {})}
+    return draw_present(
+        OutlineStore.fetch(connection, sa.select(outlines)), known, to_local_day(cell_now(connection))
+    )
 
 
 def list_grid_outlines(connection: Connection, codes: list[str] | None = None) -> list[Outline]:

@@ -1,0 +1,64 @@
+"""The outlines of today's places, from those that were loaded before reorganisations. Pure."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from datetime import date
+from itertools import pairwise
+
+from contracts.registry.events import Tier
+from contracts.vocabulary import Point
+from services.registry.places.organisation.place import Place
+from services.registry.places.outlines.containment import contains
+from services.registry.places.outlines.outline import Outline
+
+
+def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: date) -> list[Outline]:
+    """Return the outlines by code. An heir also covers what has ended, unless that was drawn anew since.
+
+    A community whose outline does not fit a grid that has come or gone is made of its grids, if each has one.
+    """
+    current = {code: each for code, each in places.items() if each.exists_on(today)}
+    stored = {each.code: each for each in loaded}
+    own = {code: each for code, each in stored.items() if code in current}
+    parts = defaultdict(list, {code: [each] for code, each in own.items()})
+    grids = {code: each for code, each in current.items() if each.tier is Tier.GRID}
+    moved = [(own[code], each.parent) for code, each in grids.items() if each.parent_since and code in own]
+    for code in sorted(
+        stored.keys() - own.keys(), key=lambda each: places[each].valid_to or today, reverse=True
+    ):
+        heir, point = places[code], _find_inner_point(stored[code])
+        while heir.code not in current and heir.successor:
+            heir = places[heir.successor]
+        alike = (each for key, drawn in parts.items() if current[key].tier is heir.tier for each in drawn)
+        if heir.code in current and not any(contains(each.polygons, point) for each in alike):
+            parts[heir.code].append(stored[code])
+            moved += [(stored[code], heir.parent)] if heir.tier is Tier.GRID else []
+    points = [(_find_inner_point(each), community) for each, community in moved]
+    for code in (code for code, each in current.items() if each.tier is Tier.COMMUNITY and points):
+        if any(any(contains(each.polygons, at) for each in parts[code]) != (to == code) for at, to in points):
+            of_grids = [parts[key] for key, each in grids.items() if each.parent == code]
+            if of_grids and all(of_grids):
+                parts[code] = [each for drawn in of_grids for each in drawn]
+    return [
+        Outline(
+            code=code,
+            polygons=tuple(polygon for each in drawn for polygon in each.polygons),
+            fictional=any(each.fictional for each in drawn),
+        )
+        for code, drawn in sorted(parts.items())
+        if drawn
+    ]
+
+
+def _find_inner_point(outline: Outline) -> Point:
+    """Return the middle of the first stretch in which a line at half its height crosses an outline."""
+    rings = outline.polygons[0]
+    heights = [y for _, y in rings[0]]
+    y = (min(heights) + max(heights)) / 2
+    west, east, *_ = sorted(
+        x1 + (x2 - x1) * (y - y1) / (y2 - y1)
+        for ring in rings
+        for (x1, y1), (x2, y2) in pairwise(ring)
+        if (y1 > y) != (y2 > y)
+    )
+    return Point(longitude_deg=(west + east) / 2, latitude_deg=y)
