@@ -5,6 +5,7 @@ from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, impers
 from services.intake import metrics
 from services.intake.figures import merged_misses, procedures, queries, review, rows
 from services.intake.figures.held import OldestTransaction
+from services.intake.figures.moved_buildings import MovedBuildings
 from services.intake.figures.projection import project_all
 
 OLDEST_TRANSACTION = OldestTransaction()
@@ -20,6 +21,7 @@ FIGURES = Feature(
     timers=(
         AfterChanges("carry_missed_limits", merged_misses.carry_over_misses, seconds=10.0),
         AfterChanges("project_figures", project_all, seconds=1.0, max_interval_s=5.0),
+        Every("count_moved_buildings", MovedBuildings().follow, seconds=5.0, exclusive=True),
         Every("show_held_figures", _show_held_figures, seconds=15.0, first_only=True),
     ),
     tables=(impersonal("figure_case", "figure_cursor", "figure_month", "figure_sum"), kept("merged_rating")),

@@ -10,16 +10,18 @@ from services.intake.case.store.merged import HOUSEHOLD
 from services.intake.figures import models as figures
 from services.intake.figures.reads import IS_IN_PERIOD, UNCLASSIFIED, Period
 from services.intake.figures.tally import NO_PLACE, WHOLE_DISTRICT, Scope
+from services.intake.reference.regrouping import Regrouping
 
 
-def _select_counts() -> Query:
+def _select_counts(places: Regrouping) -> Query:
     """Select the number of households by scope and group, for the days from `since` up to `until`.
 
     A merged report counts in its own community, and for the category and the lead of its main case.
     """
     c, figure, main = cases.c, figures.cases.c, figures.cases.alias("main")
+    community = places.build_community(figure.grid, figure.community).label("community")
     first = (
-        sa.select(HOUSEHOLD.label("household"), figure.community, c.case_id.label("main_id"), c.master_id)
+        sa.select(HOUSEHOLD.label("household"), community, c.case_id.label("main_id"), c.master_id)
         .join_from(figures.cases, cases, c.case_id == figure.case_id)
         .where(IS_IN_PERIOD, c.incident_id.is_distinct_from(c.case_id), c.rescue_of.is_(None))
         .cte("reports", recursive=True)
@@ -43,13 +45,12 @@ def _select_counts() -> Query:
     )
 
 
-_COUNTS = _select_counts()
-
-
-def count_households(connection: Connection, period: Period) -> dict[Scope, dict[str, int]]:
+def count_households(
+    connection: Connection, period: Period, places: Regrouping
+) -> dict[Scope, dict[str, int]]:
     """Return how many different households reported in a period, by scope and group."""
     found: dict[Scope, dict[str, int]] = {scope: {} for scope in Scope}
-    for scope, group, number in connection.execute(_COUNTS, period._asdict()):
+    for scope, group, number in connection.execute(_select_counts(places), period._asdict()):
         if (scope, group) != (Scope.COMMUNITY, NO_PLACE):
             found[Scope(scope)][group] = number
     return found

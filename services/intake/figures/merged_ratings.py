@@ -25,7 +25,9 @@ from services.intake.figures.formulas import (
     REPLACED,
     REPLACED_SATISFIED,
 )
-from services.intake.figures.tally import NO_PLACE, WHOLE_DISTRICT, Scope
+from services.intake.figures.groups import build_group
+from services.intake.figures.tally import NO_PLACE, Scope
+from services.intake.reference.regrouping import Regrouping
 
 c, f, _RATING, _ENTRY = cases.c, models.cases.c, merged_rating.c, timeline.c
 _VISITS = (Step.RECORD_SATISFIED, Step.RECORD_DISSATISFIED, Step.CORRECT_RATING)
@@ -104,27 +106,23 @@ def _select_changes(since: date, until: date) -> sa.CTE:
     return sa.select(*row).where(row.is_change, row.day >= since, row.day < until).distinct().cte()
 
 
-def _get_group(changes: sa.CTE, scope: Scope) -> Expression:
-    return sa.cast(inline(WHOLE_DISTRICT), sa.Text) if scope is Scope.DISTRICT else changes.c[scope.value]
-
-
 def count_changes(
-    connection: Connection, scope: Scope, since: date, until: date
+    connection: Connection, scope: Scope, places: Regrouping, since: date, until: date
 ) -> dict[str, dict[str, int]]:
     """Return how many ratings are added to each group, and how many of its return visits are replaced."""
     changes = _select_changes(since, until)
-    group = _get_group(changes, scope)
+    group = build_group(changes, scope, places)
     query = sa.select(group, *(sa.func.sum(changes.c[name]) for name in MERGED_COUNTERS)).group_by(group)
     found = connection.execute(query.where(group != inline(NO_PLACE)))
     return {code: dict(zip(MERGED_COUNTERS, sums, strict=True)) for code, *sums in found}
 
 
 def build_ratio(
-    scope: Scope, group: str, is_member: Condition, *, since: date, until: date
+    scope: Scope, group: str, is_member: Condition, places: Regrouping, *, since: date, until: date
 ) -> tuple[Expression, Expression]:
     """Return the SQL for what a row of `figure_case` adds to both counts of a group's figure."""
     changes = _select_changes(since, until)
-    in_group = sa.true() if scope is Scope.DISTRICT else _get_group(changes, scope) == group
+    in_group = sa.true() if scope is Scope.DISTRICT else build_group(changes, scope, places) == group
 
     def has(counter: str) -> Condition:
         return f.case_id.in_(sa.select(changes.c.case_id).where(in_group, changes.c[counter] > inline(0)))

@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.data.engine import Database
-from chassis.data.sql import Query, equals_any, fetch_values, inline, is_one_of, text_at
+from chassis.data.sql import Condition, Query, fetch_values, inline, is_one_of, text_at
 from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -19,12 +19,13 @@ from services.intake.case.model.expressions import IS_CONFIDENTIAL, PROCEDURE, h
 from services.intake.case.model.states import State
 from services.intake.case.model.tables import cases
 from services.intake.figures.review import check_period
+from services.intake.reference.regrouping import load_regrouping
 from services.visibility import get_visibility
 
 c = cases.c
 
 
-def _select_matters(*, since: datetime, until: datetime, communities: list[str] | None) -> sa.Subquery:
+def _select_matters(*, since: datetime, until: datetime, is_there: Condition | None) -> sa.Subquery:
     """Select the facts that are counted, for each case of a period."""
     # A petition that was later merged or refused has still been made.
     origin = (
@@ -48,8 +49,8 @@ def _select_matters(*, since: datetime, until: datetime, communities: list[str] 
         .where(c.reported_at >= since, c.reported_at < until)
         .where(~is_one_of(c.state, (State.MERGED, State.CANCELLED)))
     )
-    if communities is not None:
-        matters = matters.where(equals_any(c.community, communities), ~IS_CONFIDENTIAL)
+    if is_there is not None:
+        matters = matters.where(is_there, ~IS_CONFIDENTIAL)
     return matters.subquery("matter")
 
 
@@ -76,7 +77,7 @@ def _select_counts(matters: sa.Subquery) -> Query:
 def get_procedure_counts(
     database: Database, principal: Principal, query: GetProcedureCounts
 ) -> ProcedureCounts:
-    """Return the counts of the district or of a community and its predecessors.
+    """Return the counts of the district or of a community as it is today.
 
     Raises: Forbidden, Invalid.
     """
@@ -85,9 +86,9 @@ def get_procedure_counts(
         raise Forbidden
     check_period(query.since, query.until)
     since, until = get_day_start(query.since), get_day_start(query.until)
-    communities = None if community is None else principal.list_with_predecessors(community)
-    counted = _select_counts(_select_matters(since=since, until=until, communities=communities))
     with database.reading() as connection:
+        is_there = None if community is None else load_regrouping(connection).counts_for(c.case_id, community)
+        counted = _select_counts(_select_matters(since=since, until=until, is_there=is_there))
         (counts,) = fetch_values(connection, ProcedureCounts, counted)
     # With a short period, a community could tell which of its residents has petitioned.
     return counts if community is None or principal.has(*CENTRE) else replace(counts, became_petitions=None)

@@ -14,7 +14,7 @@ from services.intake.figures import repository
 from services.intake.figures.repository import Cell
 from services.intake.figures.tally import Attribution, Tally, list_contributions
 
-_BATCH_SIZE = 5_000
+BATCH_SIZE = 5_000
 
 Deltas = dict[Cell, dict[str, int]]
 
@@ -22,7 +22,7 @@ Deltas = dict[Cell, dict[str, int]]
 def project_all(database: Database) -> None:
     """Add all committed timeline entries to the figures."""
     _count_outdated(database)
-    repository.FOLLOWER.read_new_entries(database, _project_window, batch_size=_BATCH_SIZE)
+    repository.FOLLOWER.read_new_entries(database, _project_window, batch_size=BATCH_SIZE)
 
 
 def _project_window(uow: UnitOfWork, window: Window) -> bool:
@@ -50,12 +50,17 @@ def _count_outdated(database: Database) -> None:
     """Recount, in batches, the cases that a migration has marked as outdated."""
     while True:
         with database.reading() as connection:
-            ids = repository.list_outdated(connection, limit=_BATCH_SIZE)
+            ids = repository.list_outdated(connection, limit=BATCH_SIZE)
         if not ids:
             return
-        with database.writing(Context.for_system()) as uow:
-            repository.lock(uow.connection)
-            _count_cases(uow.connection, ids)
+        count_again(database, ids)
+
+
+def count_again(database: Database, ids: list[UUID]) -> None:
+    """Update the tallies of cases that may have no new entry."""
+    with database.writing(Context.for_system()) as uow:
+        repository.lock(uow.connection)
+        _count_cases(uow.connection, ids)
 
 
 def rebuild(database: Database) -> None:

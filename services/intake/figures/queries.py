@@ -35,6 +35,7 @@ from services.intake.figures.formulas import (
 )
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
+from services.intake.reference.regrouping import Regrouping, load_regrouping
 
 HALF_A_YEAR = timedelta(days=183)
 MAX_PERIOD = timedelta(days=3660)
@@ -146,28 +147,14 @@ def count_groups(
 ) -> dict[str, dict[str, int]]:
     """Return the counters of each group of a scope, using the given connection and time.
 
-    With `cut_on`, cases are grouped by the community that their grid belonged to on that day.
+    Cases count for today's places or, with `cut_on`, for the community that their grid had on that day.
     """
-    communities = reads.load_grid_communities(connection, period, on=cut_on or period.last)
-    summed = scope if cut_on is None else Scope.GRID
-    counted = reads.load_counters(connection, summed, period, now=now, with_merged=with_merged)
-    for group, grids in _count_grids(summed, counted, communities).items():
+    places = load_regrouping(connection, on=cut_on)
+    counted = reads.load_counters(connection, scope, period, places, now=now, with_merged=with_merged)
+    communities = reads.load_grid_communities(connection, period, places)
+    for group, grids in _count_grids(scope, counted, communities, places).items():
         counted.setdefault(group, {})[CAPACITY] = grids * working_days
-    if cut_on is None:
-        return counted
-    return _sum_by_community(
-        counted, reads.load_grid_communities(connection, Period(date.min, date.max), on=cut_on)
-    )
-
-
-def _sum_by_community(
-    by_grid: dict[str, dict[str, int]], communities: dict[str, str]
-) -> dict[str, dict[str, int]]:
-    """Add up the counters of grids by their communities."""
-    found = defaultdict[str, Counter[str]](Counter)
-    for grid, counts in by_grid.items():
-        found[communities[grid]].update(counts)
-    return {community: dict(counts) for community, counts in found.items()}
+    return counted
 
 
 def get_ranking(database: Database, query: RankCommunities) -> views.Ranking:
@@ -212,11 +199,15 @@ class FigureCondition(NamedTuple):
     is_rate: bool
 
 
-def build_figure_condition(query: TableFilters, figure: str, *, now: datetime) -> FigureCondition:
+def build_figure_condition(
+    connection: Connection, query: TableFilters, figure: str, *, now: datetime
+) -> FigureCondition:
     """Return the SQL that selects the cases behind a figure. Raises: Invalid."""
     formula, period = _parse_formula(figure), _parse_period(query, today=to_local_day(now))
     scope = _parse_scope(query.scope or Scope.DISTRICT)
-    added = reads.build_contribution(scope, query.group or WHOLE_DISTRICT, formula, period, now=now)
+    added = reads.build_contribution(
+        scope, query.group or WHOLE_DISTRICT, formula, period, load_regrouping(connection), now=now
+    )
     return FigureCondition(
         condition=added.is_counted,
         counts=added.numerator > inline(0),
@@ -224,13 +215,14 @@ def build_figure_condition(query: TableFilters, figure: str, *, now: datetime) -
     )
 
 
-def _count_grids(scope: Scope, counted: Iterable[str], communities: dict[str, str]) -> dict[str, int]:
+def _count_grids(
+    scope: Scope, counted: Iterable[str], communities: dict[str, str], places: Regrouping
+) -> dict[str, int]:
     """Return the number of grids in each group; a department counts all grids of the district."""
     if scope is Scope.GRID:
-        return dict.fromkeys(communities, 1)
+        return Counter(places.successors.get(grid, grid) for grid in communities)
     if scope is Scope.COMMUNITY:
-        held = list(communities.values())
-        return {community: held.count(community) for community in held}
+        return Counter(communities.values())
     groups = {WHOLE_DISTRICT} if scope is Scope.DISTRICT else set(counted)
     return dict.fromkeys(groups, len(communities))
 

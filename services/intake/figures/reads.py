@@ -1,5 +1,6 @@
 """Read-only SQL for the figures."""
 
+from collections import Counter, defaultdict
 from datetime import date, datetime, timedelta
 from functools import reduce
 from operator import add
@@ -8,12 +9,12 @@ from typing import NamedTuple
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
-from chassis.data.sql import Condition, Expression, Query, has_key, inline
+from chassis.data.sql import Condition, Expression, Query, equals_any, has_key, inline
 from services.intake.figures import merged_ratings, models
 from services.intake.figures.formulas import ADDED, OVERDUE, Formula
-from services.intake.figures.tally import COUNTERS, MISSED, NO_PLACE, WHOLE_DISTRICT, Scope
-from services.intake.reference.changes import find_community_on
-from services.intake.reference.repository import load_grid_changes
+from services.intake.figures.groups import build_group
+from services.intake.figures.tally import COUNTERS, MISSED, NO_PLACE, Scope
+from services.intake.reference.regrouping import Regrouping
 
 # The group of the cases that have no category. It has no stored sums, and is not published.
 UNCLASSIFIED = "-"
@@ -23,8 +24,8 @@ IS_IN_PERIOD = sa.and_(f.day >= sa.bindparam("since"), f.day < sa.bindparam("unt
 HAS_MISSED_LIMIT = f.missed_by != inline("[]")
 
 
-def _select_sums() -> Query:
-    """Select each group's counters for a period.
+def _select_sums(*, of_some: bool = False) -> Query:
+    """Select each group's counters for a period, or only those `of_some`: the parameter `groups`.
 
     The query sums whole months, then adds the period's days outside these months and subtracts the months'
     days outside the period.
@@ -32,9 +33,10 @@ def _select_sums() -> Query:
 
     def select_range(time: sa.Column[date], start: str, end: str, *, subtract: bool = False) -> Query:
         row = time.table.c
-        return sa.select(row.grp, *(-row[name] if subtract else row[name] for name in COUNTERS)).where(
+        query = sa.select(row.grp, *(-row[name] if subtract else row[name] for name in COUNTERS)).where(
             row.scope == sa.bindparam("scope"), time >= sa.bindparam(start), time < sa.bindparam(end)
         )
+        return query.where(equals_any(row.grp, "groups")) if of_some else query
 
     day = models.sums.c.day
     parts = sa.union_all(
@@ -48,25 +50,18 @@ def _select_sums() -> Query:
     return sa.select(parts.c.grp, *totals).where(parts.c.grp != inline(NO_PLACE)).group_by(parts.c.grp)
 
 
-_SUMS = _select_sums()
+_SUMS, _SUMS_OF_SOME = _select_sums(), _select_sums(of_some=True)
 # A grid that was founded later counts if it has taken over cases of the period. One that was removed on its
 # first day does not.
 _GRIDS = sa.text("""
 SELECT code, parent FROM places WHERE tier = 'grid' AND (
     valid_from < :until AND (valid_to IS NULL OR valid_to > greatest(:since, valid_from))
-    OR code IN (SELECT successor FROM grid_change)
+    OR (valid_from >= :until OR code IN (SELECT successor FROM grid_change))
     AND EXISTS (SELECT FROM figure_sum WHERE scope = 'grid' AND grp = code AND day >= :since AND day < :until)
 ) ORDER BY code
 """)
 _STREETS = sa.text("SELECT code, street FROM places WHERE street IS NOT NULL")
 _MIN_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
-_GROUP: dict[Scope, Expression] = {
-    Scope.DISTRICT: sa.cast(inline(WHOLE_DISTRICT), sa.Text),
-    Scope.COMMUNITY: f.community,
-    Scope.GRID: f.grid,
-    Scope.DEPARTMENT: f.department,
-    Scope.CATEGORY: f.category,
-}
 
 
 class Period(NamedTuple):
@@ -108,45 +103,64 @@ class Contribution(NamedTuple):
     is_counted: Condition
 
 
-def sum_counters(connection: Connection, scope: Scope, period: Period) -> dict[str, dict[str, int]]:
-    """Return the counters of each group that has any."""
+def sum_counters(
+    connection: Connection, scope: Scope, period: Period, places: Regrouping
+) -> dict[str, dict[str, int]]:
+    """Return the counters of each group that has any. A redrawn community has those of its grids."""
     first, last = period.months
     params = {"scope": scope.value, "first": first, "last": last, **period._asdict()}
-    found = connection.execute(_SUMS, params)
-    # A group is left out once all its cases have moved to other groups.
-    return {row[0]: dict(zip(COUNTERS, map(int, row[1:]), strict=True)) for row in found if any(row[1:])}
+    rows = [(group, sums) for group, *sums in connection.execute(_SUMS, params)]
+    if scope is Scope.GRID:
+        rows = [(places.successors.get(grid, grid), sums) for grid, sums in rows]
+    elif scope is Scope.COMMUNITY and places.redrawn:
+        of_grids = params | {"scope": Scope.GRID.value, "groups": list(places.communities)}
+        rows = [row for row in rows if row[0] not in places.redrawn]
+        rows += [
+            (places.communities[grid], sums) for grid, *sums in connection.execute(_SUMS_OF_SOME, of_grids)
+        ]
+    found = defaultdict[str, Counter[str]](Counter)
+    for group, sums in rows:
+        # A group is left out once all its cases have moved to other groups.
+        if any(sums):
+            found[group].update(dict(zip(COUNTERS, map(int, sums), strict=True)))
+    return {group: dict(counts) for group, counts in found.items()}
 
 
 def load_counters(
-    connection: Connection, scope: Scope, period: Period, *, now: datetime, with_merged: bool = True
+    connection: Connection,
+    scope: Scope,
+    period: Period,
+    places: Regrouping,
+    *,
+    now: datetime,
+    with_merged: bool = True,
 ) -> dict[str, dict[str, int]]:
     """Return the counters of each group, with its overdue cases and the ratings of its merged reports."""
-    counted = sum_counters(connection, scope, period)
-    for group, number in count_overdue(connection, scope, period, now).items():
+    counted = sum_counters(connection, scope, period, places)
+    for group, number in count_overdue(connection, scope, period, places, now).items():
         counted.setdefault(group, {})[OVERDUE] = number
     if with_merged:
-        for group, changes in merged_ratings.count_changes(connection, scope, *period).items():
+        for group, changes in merged_ratings.count_changes(connection, scope, places, *period).items():
             counted.setdefault(group, {}).update(changes)
     return counted
 
 
-def count_overdue(connection: Connection, scope: Scope, period: Period, now: datetime) -> dict[str, int]:
+def count_overdue(
+    connection: Connection, scope: Scope, period: Period, places: Regrouping, now: datetime
+) -> dict[str, int]:
     """Return how many open cases of each group are past their due time, and not yet counted as missed."""
-    query = sa.select(_GROUP[scope], sa.func.count()).where(f.runs, f.due_at < now, IS_IN_PERIOD)
+    group = build_group(models.cases, scope, places)
+    query = sa.select(group, sa.func.count()).where(f.runs, f.due_at < now, IS_IN_PERIOD)
     if scope is not Scope.DEPARTMENT:
         query = query.where(~HAS_MISSED_LIMIT)
-    found = connection.execute(query.group_by(_GROUP[scope]), period._asdict())
+    found = connection.execute(query.group_by(group), period._asdict())
     return {row[0]: int(row[1]) for row in found if row[0] not in (None, NO_PLACE)}
 
 
-def load_grid_communities(connection: Connection, period: Period, *, on: date) -> dict[str, str]:
-    """Return every grid that existed in the period, with its community on the day `on`."""
-    found = {row[0]: row[1] for row in connection.execute(_GRIDS, period._asdict())}
-    if not (changes := load_grid_changes(connection)):
-        return found
-    today = {row[0]: row[1] for row in connection.execute(_GRIDS, Period(date.min, date.max)._asdict())}
-    then = {grid: find_community_on(grid, on, changes) for grid in found}
-    return {grid: community or today.get(code, found[grid]) for grid, (code, community) in then.items()}
+def load_grid_communities(connection: Connection, period: Period, places: Regrouping) -> dict[str, str]:
+    """Return every grid that existed in the period, with the community for which it counts."""
+    found = connection.execute(_GRIDS, period._asdict())
+    return {grid: places.communities.get(grid, parent) for grid, parent in found}
 
 
 def load_streets(connection: Connection) -> dict[str, str]:
@@ -155,14 +169,14 @@ def load_streets(connection: Connection) -> dict[str, str]:
 
 
 def build_contribution(
-    scope: Scope, group: str, formula: Formula, period: Period, *, now: datetime
+    scope: Scope, group: str, formula: Formula, period: Period, places: Regrouping, *, now: datetime
 ) -> Contribution:
     """Return the SQL for what a case adds to one group's figure in a period."""
-    is_member = sa.true() if scope is Scope.DISTRICT else _GROUP[scope] == group
+    is_member = sa.true() if scope is Scope.DISTRICT else build_group(models.cases, scope, places) == group
     if scope is Scope.CATEGORY and group == UNCLASSIFIED:
         is_member = sa.or_(is_member, f.category.is_(None))
     if ADDED in formula.denominator:
-        above, below = merged_ratings.build_ratio(scope, group, is_member, **period._asdict())
+        above, below = merged_ratings.build_ratio(scope, group, is_member, places, **period._asdict())
         is_member = sa.true()
     else:
         above, below = add_counters(formula.numerator, now), add_counters(formula.denominator, now)

@@ -21,6 +21,7 @@ from services.intake.case.store.timeline_feed import TimelineReader
 from services.intake.figures.cohorts import CountedAs
 from services.intake.figures.models import cases, cursor, months, sums
 from services.intake.figures.tally import COUNTERS, NO_PLACE, Attribution, Scope, Tally, compute_counters
+from services.intake.reference.regrouping import WITH_HOMES
 from services.intake.reference.repository import CategoryStore
 
 _ENTRIES = (
@@ -32,6 +33,10 @@ c = tables.cases.c
 _PLACES = sa.select(
     c.case_id, c.community, c.grid, IS_CONFIDENTIAL, IS_COMPLAINT.label("is_complaint"), c.stated_traits
 ).where(equals_any(c.case_id, "ids"))
+_HOMES = sa.text(f"""
+SELECT case_id, home_community, home_grid FROM cases {WITH_HOMES}
+WHERE case_id = ANY(:ids) AND home_grid IS NOT NULL
+""")  # noqa: S608
 _OUTDATED = sa.text("SELECT case_id FROM figure_case WHERE outdated LIMIT :limit")
 _LOCK = sa.text("SELECT FROM figure_cursor FOR UPDATE")
 _KEEP_CASE = "ON CONFLICT (case_id) DO UPDATE SET " + ", ".join(
@@ -59,15 +64,17 @@ def load_tallies(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID,
 
 
 def load_attributions(connection: Connection, case_ids: Sequence[UUID]) -> dict[UUID, Attribution]:
-    """Return what each case counts for.
+    """Return what each case counts for; its grid is its building's present one.
 
     A confidential case counts for no place, because a place's daily count would show where its reporter
     lives.
     """
     rows = connection.execute(_PLACES, {"ids": list(case_ids)}).all()
     common = find_common_complaint_code(connection) if any(row.is_complaint for row in rows) else None
+    homes = {case_id: home for case_id, *home in connection.execute(_HOMES, {"ids": list(case_ids)})}
     found = {}
-    for case_id, community, grid, is_confidential, is_complaint, stated_traits in rows:
+    for case_id, *place, is_confidential, is_complaint, stated_traits in rows:
+        community, grid = homes.get(case_id, place)
         traits = msgspec.convert(stated_traits or {}, Traits)
         found[case_id] = Attribution(
             community=NO_PLACE if is_confidential else community,

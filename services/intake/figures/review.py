@@ -20,6 +20,7 @@ from services.intake.figures.formulas import OVERALL, REPORTED, Figure, compute_
 from services.intake.figures.households import count_households
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
+from services.intake.reference.regrouping import Regrouping, load_regrouping
 from services.visibility import get_visibility
 
 MAX_DAYS = 366
@@ -43,11 +44,12 @@ def review_period(database: Database, principal: Principal, query: ReviewPeriod)
     check_period(query.since, query.until)
     period = Period(query.since, query.until)
     with database.reading() as connection:
-        now, households = cell_now(connection), count_households(connection, period)
+        now, places = cell_now(connection), load_regrouping(connection)
+        households = count_households(connection, period, places)
         groups = tuple(
             each
             for scope in _SCOPES
-            for each in _review_groups(connection, scope, period, households[scope], now=now)
+            for each in _review_groups(connection, scope, period, places, households[scope], now=now)
         )
     return PeriodReview(since=period.since, until=period.until, at=now, groups=groups)
 
@@ -59,13 +61,19 @@ def check_period(since: date, until: date) -> None:
 
 
 def _review_groups(
-    connection: Connection, scope: Scope, period: Period, households: dict[str, int], *, now: datetime
+    connection: Connection,
+    scope: Scope,
+    period: Period,
+    places: Regrouping,
+    households: dict[str, int],
+    *,
+    now: datetime,
 ) -> Iterator[ReviewedGroup]:
     """Yield the figures of each group of a scope; unclassified cases form a category of their own."""
-    counted = reads.load_counters(connection, scope, period, now=now)
+    counted = reads.load_counters(connection, scope, period, places, now=now)
     if scope is Scope.CATEGORY:
         rest = Counter(
-            reads.load_counters(connection, Scope.DISTRICT, period, now=now).get(WHOLE_DISTRICT, {})
+            reads.load_counters(connection, Scope.DISTRICT, period, places, now=now).get(WHOLE_DISTRICT, {})
         )
         for classified in counted.values():
             rest.subtract(classified)

@@ -6,7 +6,7 @@ import sqlalchemy as sa
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
-from chassis.data.sql import Expression, array_of, has_key, inline, is_one_of, text_at
+from chassis.data.sql import Expression, Query, array_of, has_key, inline, is_one_of, text_at
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid
 from contracts.intake.queries import CountReportedCases, ListFigureRows
@@ -18,6 +18,7 @@ from services.intake.figures import models
 from services.intake.figures.formulas import FORMULAS, REPORTED, Figure, get_formula
 from services.intake.figures.reads import HAS_MISSED_LIMIT, IS_IN_PERIOD, Period, add_counters
 from services.intake.reference.public_categories import load_public_params
+from services.intake.reference.regrouping import Regrouping, load_regrouping
 
 MAX_DAYS = 31
 f = models.cases.c
@@ -47,26 +48,29 @@ def _list_rate_columns() -> Iterator[tuple[str, Expression]]:
 
 
 _MISSED_BY = array_of(sa.select(sa.func.jsonb_array_elements_text(f.missed_by)).correlate(models.cases))
-_COLUMNS = {
-    "day": sa.func.to_char(f.day, inline("YYYY-MM-DD")),
-    "community": sa.case((IS_PUBLIC, f.community), else_=_NOTHING),
-    "category": sa.func.coalesce(f.category, _NOTHING),
-    "department": sa.func.coalesce(f.department, _NOTHING),
-    "missed_by": sa.func.array_to_string(_MISSED_BY, inline(" ")),
-    **_HEADLINE,
-    **dict(_list_rate_columns()),
-}
-_LABELLED = [column.label(name) for name, column in _COLUMNS.items()]
-_ROWS = (
-    sa.select(*_LABELLED)
-    .join_from(models.cases, cases, cases.c.case_id == f.case_id)
-    .where(IS_IN_PERIOD, add_counters(get_formula(REPORTED).numerator, _NOW) > inline(0))
-    # The order within a day must not reveal the numbers of the cases.
-    .order_by(*_LABELLED)
-)
 _TOTALS = sa.select(*(sa.func.coalesce(sa.func.sum(each), inline(0)) for each in _HEADLINE.values())).where(
     IS_IN_PERIOD
 )
+
+
+def _select_rows(places: Regrouping) -> Query:
+    columns = {
+        "day": sa.func.to_char(f.day, inline("YYYY-MM-DD")),
+        "community": sa.case((IS_PUBLIC, places.build_community(f.grid, f.community)), else_=_NOTHING),
+        "category": sa.func.coalesce(f.category, _NOTHING),
+        "department": sa.func.coalesce(f.department, _NOTHING),
+        "missed_by": sa.func.array_to_string(_MISSED_BY, inline(" ")),
+        **_HEADLINE,
+        **dict(_list_rate_columns()),
+    }
+    labelled = [column.label(name) for name, column in columns.items()]
+    return (
+        sa.select(*labelled)
+        .join_from(models.cases, cases, cases.c.case_id == f.case_id)
+        .where(IS_IN_PERIOD, add_counters(get_formula(REPORTED).numerator, _NOW) > inline(0))
+        # The order within a day must not reveal the numbers of the cases.
+        .order_by(*labelled)
+    )
 
 
 def list_figure_rows(database: Database, query: ListFigureRows) -> FigureRows:
@@ -76,8 +80,8 @@ def list_figure_rows(database: Database, query: ListFigureRows) -> FigureRows:
     period = Period(query.since, query.until)
     with database.reading() as connection:
         params = {"now": cell_now(connection), **period._asdict(), **load_public_params(connection)}
-        found = connection.execute(_ROWS, params)
-        return FigureRows(columns=tuple(_COLUMNS), rows=tuple(map(tuple, found)))
+        found = connection.execute(_select_rows(load_regrouping(connection)), params)
+        return FigureRows(columns=tuple(found.keys()), rows=tuple(map(tuple, found)))
 
 
 def count_reported_cases(database: Database, query: CountReportedCases) -> CaseTotals:

@@ -25,6 +25,7 @@ from services.intake.overview import reads
 from services.intake.overview.following import refresh_current_cases
 from services.intake.overview.models import current
 from services.intake.overview.reads import CaseCounts, ReportCounts
+from services.intake.reference.regrouping import Regrouping, load_regrouping
 from services.visibility import Visibility, get_visibility
 
 DAYS, MONTHS, MOVES = 30, 12, 8
@@ -51,7 +52,7 @@ def compute_overview(connection: Connection, *, now: datetime) -> Overview:
     """Compute the overview using the given connection and time."""
     tomorrow = to_local_day(now) + A_DAY
     standing = reads.count_by_group(connection, now=now, tomorrow=get_day_start(tomorrow))
-    period = Period(tomorrow - HALF_A_YEAR, tomorrow)
+    period, places = Period(tomorrow - HALF_A_YEAR, tomorrow), load_regrouping(connection)
     return Overview(
         at=now,
         steps=tuple(_count_by_step(standing.states, reads.count_archived(connection))),
@@ -60,8 +61,8 @@ def compute_overview(connection: Connection, *, now: datetime) -> Overview:
         grids=_list_group_counts(standing.grids),
         since=period.since,
         until=period.until,
-        completion=_rank_scope(connection, Scope.COMMUNITY, Figure.COMPLETION, period, now=now),
-        on_time=_rank_scope(connection, Scope.DEPARTMENT, Figure.ON_TIME, period, now=now),
+        completion=_rank_scope(connection, Scope.COMMUNITY, Figure.COMPLETION, period, places, now=now),
+        on_time=_rank_scope(connection, Scope.DEPARTMENT, Figure.ON_TIME, period, places, now=now),
         days=_count_by_period(connection, "day", list_last_days(tomorrow, DAYS)),
         months=_count_by_period(connection, "month", list_last_months(tomorrow, MONTHS)),
         moved=reads.list_latest_movements(connection, MOVES),
@@ -116,11 +117,11 @@ def _list_group_counts(counted: Mapping[str, CaseCounts]) -> tuple[GroupCount, .
 
 
 def _rank_scope(
-    connection: Connection, scope: Scope, figure: Figure, period: Period, *, now: datetime
+    connection: Connection, scope: Scope, figure: Figure, period: Period, places: Regrouping, *, now: datetime
 ) -> tuple[RankedGroup, ...]:
-    counted = figure_reads.sum_counters(connection, scope, period)
+    counted = figure_reads.sum_counters(connection, scope, period, places)
     if figure is Figure.ON_TIME:
-        for group, number in figure_reads.count_overdue(connection, scope, period, now).items():
+        for group, number in figure_reads.count_overdue(connection, scope, period, places, now).items():
             counted.setdefault(group, {})[OVERDUE] = number
     rates = {group: compute_ratio(figure, counts) for group, counts in counted.items()}
     return tuple(

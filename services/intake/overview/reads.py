@@ -26,6 +26,7 @@ from services.intake.figures import models as figures
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 from services.intake.overview.models import current
 from services.intake.reference.meanings import FIRST_MEANING
+from services.intake.reference.regrouping import load_regrouping
 from services.visibility import Visibility
 
 # A seal is written with the step, and put into the log a few seconds later.
@@ -155,11 +156,17 @@ def count_reports_by_time(
     connection: Connection, time: str, *, since: date, community: str | None
 ) -> dict[date, ReportCounts]:
     """Return the report counts by `day` or `month`, of a community or else of the district."""
-    scope = Scope.DISTRICT if community is None else Scope.COMMUNITY
+    scope, groups = Scope.DISTRICT, [WHOLE_DISTRICT]
+    if community is not None:
+        scope, groups = Scope.COMMUNITY, [community]
+        if community in (places := load_regrouping(connection)).redrawn:
+            scope, groups = Scope.GRID, places.list_grids(community)
     row = {"day": figures.sums, "month": figures.months}[time].c
     reported = row.headline + row.others + row.disputes + row.petitions + row.spot
-    query = sa.select(row[time], reported, row.headline, row.headline_closed).where(
-        row.scope == scope.value, row.grp == (community or WHOLE_DISTRICT), row[time] >= since
+    query = (
+        sa.select(row[time], *map(sa.func.sum, (reported, row.headline, row.headline_closed)))
+        .where(row.scope == scope.value, equals_any(row.grp, groups), row[time] >= since)
+        .group_by(row[time])
     )
     return {first: ReportCounts(*counts) for first, *counts in connection.execute(query)}
 

@@ -20,8 +20,7 @@ _SCOPES = (Scope.COMMUNITY, Scope.DEPARTMENT, Scope.DISTRICT)
 def read_overall_satisfaction(connection: Connection, period: Period, *, now: datetime) -> Iterator[Line]:
     """Yield the figure of each group, with what merged reports have changed in it."""
     for scope in _SCOPES:
-        cut_on = period.last if scope is Scope.COMMUNITY else None
-        counted = queries.count_groups(connection, scope, period, now=now, cut_on=cut_on)
+        counted = queries.count_groups(connection, scope, period, now=now, cut_on=period.last)
         for group, counts in sorted(counted.items()):
             ratio = compute_ratio(OVERALL, counts)
             changes = {name: counts.get(name, 0) for name in MERGED_COUNTERS}

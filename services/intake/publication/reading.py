@@ -29,7 +29,7 @@ c, _ENTRY, _SEAL, _FIGURE = tables.cases.c, tables.timeline.c, tables.seals.c, f
 _IN_PERIOD = sa.and_(c.reported_at >= sa.bindparam("begin"), c.reported_at < sa.bindparam("end"))
 _COUNTED_AS = text_at(_FIGURE.tally, "counted_as")
 _LIVES = (
-    sa.select(c.number, c.community, c.grid, c.reporter_id.is_(None), IS_COMPLAINT, IS_PUBLIC)
+    sa.select(c.number, _FIGURE.community, _FIGURE.grid, c.reporter_id.is_(None), IS_COMPLAINT, IS_PUBLIC)
     .add_columns(c.category, _FIGURE.category, _COUNTED_AS)
     .add_columns(*(_ENTRY[name] for name in Entry.__struct_fields__))
     .join_from(tables.cases, tables.timeline, _ENTRY.case_id == c.case_id)

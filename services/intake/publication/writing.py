@@ -20,6 +20,7 @@ from services.intake.figures.reads import Period
 from services.intake.figures.tally import NO_PLACE, Scope
 from services.intake.publication import lines, overall, reading, unplaced
 from services.intake.publication.lines import Line
+from services.intake.reference.regrouping import load_regrouping
 from services.intake.reference.repository import find_district_code
 
 FORMAT = "qiaotou-publication/3"
@@ -64,14 +65,13 @@ def _write_publication(
         raise NotReadyError(f"{behind} cases are not counted yet" if head else "nothing was archived yet")
     now = cell_now(connection)
     # The format gives each grid one community: that of the last day.
-    cut = {Scope.COMMUNITY: period.last}
     found = {
         each: queries.compute_figures(
-            connection, each, period, now=now, cut_on=cut.get(each), with_merged=False
+            connection, each, period, now=now, cut_on=period.last, with_merged=False
         )
         for each in Scope
     }
-    places = reads.load_grid_communities(connection, period, on=period.last)
+    places = reads.load_grid_communities(connection, period, load_regrouping(connection, on=period.last))
     if hidden := reading.load_unplaced_tallies(connection, period):
         found = {scope: unplaced.move_to_no_place(each, hidden, places) for scope, each in found.items()}
         places[NO_PLACE] = NO_PLACE

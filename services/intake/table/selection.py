@@ -28,6 +28,7 @@ from services.intake.case.model.tables import cases, waits, words
 from services.intake.case.queries import workload
 from services.intake.figures import models as figures
 from services.intake.figures.queries import build_figure_condition
+from services.intake.reference.regrouping import load_regrouping
 from services.visibility import Visibility, get_visibility
 
 c = cases.c
@@ -81,7 +82,7 @@ def build_selection(
     terms = [conditions.passes_filters(listing), *_list_progress_conditions(query, now=now)]
     if query.figure is not None:
         tables = tables.join(figures.cases, figures.cases.c.case_id == c.case_id)
-        figure = build_figure_condition(query, query.figure, now=now)
+        figure = build_figure_condition(connection, query, query.figure, now=now)
         terms.append(figure.condition)
         counts = figure.counts if figure.is_rate else counts
         if query.counts is not None:
@@ -89,6 +90,8 @@ def build_selection(
     if query.work is not None:
         period = GetWorkload(since=query.since, until=query.until)
         terms.append(workload.build_count_condition(connection, query.work, period, lead=query.lead, now=now))
+        if query.community is not None:
+            terms.append(load_regrouping(connection).counts_for(c.case_id, query.community))
     scope = Scope(sa.and_(is_visible(listing.seen), *terms), tables.outerjoin(waits, IS_CURRENT_WAIT))
     if query.q is not None:
         tables = tables.join(words, IS_INDEX_ROW)
@@ -98,9 +101,9 @@ def build_selection(
 
 def _build_listing(principal: Principal, query: TableFilters) -> Listing:
     params = {name: getattr(query, name) for name in _AS_IN_LISTS}
-    # A workload count applies the period and the lead itself, as they were at the period's end.
+    # A workload count applies the period, the lead and the community in its own way.
     if query.work is not None:
-        params |= {"since": None, "until": None, "lead": None}
+        params |= {"since": None, "until": None, "lead": None, "community": None}
     filters = replace(parse_filters(principal, ListCases(**params)), unfinished=query.open)
     visibility, places = get_visibility(principal), get_location_visibility(principal)
     if _is_department_alone(visibility):

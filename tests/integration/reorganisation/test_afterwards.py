@@ -41,9 +41,11 @@ def test_the_verifier_accepts_a_publication(town, tmp_path, days):
     assert list(verify(tmp_path / "out").findings) == []
 
 
-def test_the_figures_of_a_period_before_it_stay_as_they_were(town):
+def test_the_figures_by_the_communities_of_an_earlier_day_stay_as_they_were(town):
     town.settle("east-1")
-    query = GetFigures(scope="community", since=FIRST_DAY, until=FIRST_DAY + timedelta(days=1))
+    query = GetFigures(
+        scope="community", since=FIRST_DAY, until=FIRST_DAY + timedelta(days=1), cut_on=FIRST_DAY
+    )
     project_all(town.databases["intake"])
     before = town.ask(query).groups
     town.reorganise(INTO_NORTH, days=2)

@@ -104,7 +104,7 @@ MERGER = plan(founded=(community("new"),), ended={"east": "new", "west": "new"})
 class Town:
     """The district on its first day, with the demo's accounts."""
 
-    def __init__(self, databases):
+    def __init__(self, databases, category="1201"):
         self.databases = databases
         self._services = {each: import_module(f"services.{each}.service") for each in SERVICES}
         self._told = dict.fromkeys(SERVICES, 0)
@@ -113,7 +113,7 @@ class Town:
         self.today = FIRST_DAY
         self.wait(0)
         departments = [each for each in _DATA.departments if each.code in {"CGJ", "COM", "SFJ"}]
-        categories = [each for each in _DATA.categories if each.code in {"12", "1201"}]
+        categories = [each for each in _DATA.categories if each.code in {category[:2], category}]
         data = _DATA._replace(places=_places(), departments=departments, categories=categories, years=[])
         with databases["registry"].writing(Context.for_system()) as uow:
             seed.define(data, uow)

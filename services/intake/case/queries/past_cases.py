@@ -12,18 +12,19 @@ from sqlalchemy import Connection
 
 from chassis.data.sql import execute_unprepared
 from services.intake.case.model.states import DUE_BY_DEPARTMENT, STILL_OPEN, State, Step
+from services.intake.reference.regrouping import COUNTED_COMMUNITY, WITH_HOMES, load_regrouping
 
 # Whatever was reported, closed or open in the period: it is open still, or has ended since the period began.
-_CONCERNED = sa.text("""
-SELECT case_id, number, community, category, reported_at, CAST(array_to_json(ARRAY(
+_CONCERNED = sa.text(f"""
+SELECT case_id, number, {COUNTED_COMMUNITY}, category, reported_at, CAST(array_to_json(ARRAY(
     SELECT json_build_array(at, step, state, detail)
     FROM case_timeline AS entry WHERE entry.case_id = cases.case_id AND NOT late ORDER BY position
-)) AS text) FROM cases WHERE case_id IN (
+)) AS text) FROM cases {WITH_HOMES} WHERE case_id IN (
     SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL AND reported_at < :until
     UNION SELECT case_id FROM cases WHERE closed_at >= :since AND reported_at < :until
     UNION SELECT case_id FROM cases WHERE aside_at >= :since AND reported_at < :until
 )
-""")
+""")  # noqa: S608
 _ENDINGS = frozenset({Step.ORDER_RETURNED, Step.ORDER_RECALLED})
 _RUNNING = frozenset(DUE_BY_DEPARTMENT)
 _WITH_A_DEPARTMENT = _RUNNING | {State.SUSPENDED}
@@ -98,7 +99,8 @@ def compute_standing(life: Iterable[Change], at: datetime) -> Standing:
 
 def load_cases_of_period(connection: Connection, *, since: datetime, until: datetime) -> list[PastCase]:
     """Return the cases that were open at some time of a period, as they stood at its end."""
-    rows = execute_unprepared(connection, _CONCERNED, {"since": since, "until": until})
+    params = {"since": since, "until": until, **load_regrouping(connection).params}
+    rows = execute_unprepared(connection, _CONCERNED, params)
     return [
         PastCase._make((*case, compute_standing(changes, until)))
         for *case, life in rows

@@ -25,6 +25,7 @@ from services.intake.case.model.expressions import IS_OPEN
 from services.intake.case.model.states import STILL_OPEN, State
 from services.intake.case.queries.past_cases import PastCase, load_cases_of_period
 from services.intake.case.store.repository import CaseStore
+from services.intake.reference.regrouping import COUNTED_COMMUNITY, WITH_HOMES, load_regrouping
 from services.visibility import get_visibility
 
 A_WEEK = timedelta(days=7)
@@ -33,24 +34,24 @@ MAX_PERIOD = timedelta(days=366)
 WITH_A_DEPARTMENT = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
 # Each of the three kinds of cases has an index of its own.
-_COUNTED = sa.text("""
+_COUNTED = sa.text(f"""
 WITH concerned AS (
     SELECT case_id FROM cases WHERE reported_at >= :since AND reported_at < :until
     UNION SELECT case_id FROM cases WHERE closed_at >= :since AND closed_at < :until
     UNION SELECT case_id FROM cases WHERE closed_at IS NULL AND aside_at IS NULL
 ), counted AS (
-    SELECT c.community, c.lead, c.state = ANY(:handled) AS handled,
+    SELECT {COUNTED_COMMUNITY} AS community, c.lead, c.state = ANY(:handled) AS handled,
         c.reported_at >= :since AND c.reported_at < :until AS reported,
         coalesce(c.closed_at >= :since AND c.closed_at < :until, false) AS closed,
         c.closed_at IS NULL AND c.aside_at IS NULL AS open,
         CASE WHEN c.state = ANY(:handled) AND c.state <> 'suspended' THEN c.due_at ELSE w.due_at END
             < :now AS late
-    FROM concerned JOIN cases AS c USING (case_id) LEFT JOIN case_wait AS w USING (case_id)
+    FROM concerned JOIN cases AS c USING (case_id) {WITH_HOMES} LEFT JOIN case_wait AS w USING (case_id)
 )
 SELECT community, lead, handled, count(*) FILTER (WHERE reported), count(*) FILTER (WHERE closed),
     count(*) FILTER (WHERE open), count(*) FILTER (WHERE open AND late)
 FROM counted GROUP BY community, lead, handled
-""")
+""")  # noqa: S608
 _COUNTS = ("reported", "closed", "open", "late")
 _MORNING = timedelta(hours=8)
 _FIRST = sa.text("INSERT INTO summed_week (monday) VALUES (:monday) ON CONFLICT DO NOTHING RETURNING monday")
@@ -137,6 +138,7 @@ def compute_workload(connection: Connection, *, since: date, until: date, now: d
         "until": get_day_start(until),
         "now": now,
         "handled": [state.value for state in WITH_A_DEPARTMENT],
+        **load_regrouping(connection).params,
     }
     found = [_CaseCounts(*row) for row in execute_unprepared(connection, _COUNTED, params)]
     return _to_workload(found, since=since, until=until, at=now)

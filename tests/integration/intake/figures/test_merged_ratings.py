@@ -13,6 +13,7 @@ from services.intake.figures import merged_ratings
 from services.intake.figures.review import review_period
 from services.intake.figures.tally import Scope
 from services.intake.incident.answers.handlers import ask_all_reporters
+from services.intake.reference.regrouping import Regrouping
 from tests.integration.intake.case.test_corrections import take
 from tests.integration.intake.case.test_merged_outcomes import complete, saying
 from tests.integration.intake.district import (
@@ -130,7 +131,9 @@ def test_a_confidential_rating_counts_for_the_district_alone_and_replaces_no_oth
 
 def test_the_ratings_of_a_period_are_found_without_reading_all_earlier_ones(intake):
     today = datetime.now(UTC).date()
-    counts = merged_ratings.build_ratio(Scope.DISTRICT, "", sa.true(), since=today, until=today)
+    counts = merged_ratings.build_ratio(
+        Scope.DISTRICT, "", sa.true(), Regrouping(frozenset(), {}, {}), since=today, until=today
+    )
     with intake.database.engine.begin() as connection:
         query = sa.select(*counts).compile(connection, compile_kwargs={"literal_binds": True})
         connection.exec_driver_sql("SET LOCAL enable_seqscan = off")

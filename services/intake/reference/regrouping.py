@@ -1,0 +1,95 @@
+"""The places for which cases count after reorganisations. It grants no access, and changes no case."""
+
+import json
+from collections.abc import Mapping
+from datetime import date
+from functools import lru_cache
+from typing import NamedTuple
+
+import sqlalchemy as sa
+from sqlalchemy import Connection
+from sqlalchemy.dialects.postgresql import JSONB
+
+from chassis.data.sql import Condition, Expression
+from services.intake.reference.changes import GridChange, find_community_on
+from services.intake.reference.repository import load_grid_changes
+
+# Gives a row of `cases` its `home_grid` and `home_community`, if its building has gone to another grid.
+WITH_HOMES = """
+LEFT JOIN (
+    SELECT house.code AS house, home.code AS home_grid, home.parent AS home_community
+    FROM places AS house JOIN places AS home ON home.code = house.parent WHERE house.tier = 'building'
+) AS homes ON house = coalesce(building ->> 'code', watch_building) AND home_grid <> grid
+"""
+# The community for which such a row counts. It needs `Regrouping.params`.
+COUNTED_COMMUNITY = (
+    "coalesce(CAST(:regrouped AS jsonb) ->> coalesce(home_grid, grid), home_community, community)"
+)
+_PARENTS = sa.text("SELECT code, parent FROM places WHERE tier = 'grid' ORDER BY code")
+_IN_COMMUNITY = sa.text(f"SELECT case_id FROM cases {WITH_HOMES} WHERE {COUNTED_COMMUNITY} = :counted_for")  # noqa: S608
+
+
+class Regrouping(NamedTuple):
+    """How the cases of grids are counted.
+
+    The `redrawn` communities have gained or lost grids, and `communities` has the community of each grid of
+    theirs. `successors` has the grid that has taken over from each one that has ended.
+    """
+
+    redrawn: frozenset[str]
+    communities: Mapping[str, str]
+    successors: Mapping[str, str]
+
+    @property
+    def params(self) -> dict[str, str]:
+        """The parameter of `COUNTED_COMMUNITY`."""
+        return {"regrouped": json.dumps(self.communities)}
+
+    def list_grids(self, community: str) -> list[str]:
+        """Return the grids that count for a redrawn community."""
+        return [grid for grid, above in self.communities.items() if above == community]
+
+    def build_community(self, grid: Expression, community: Expression) -> Expression:
+        """Return the SQL for the community for which a row of the figures counts."""
+        return _look_up(self.communities, grid, otherwise=community)
+
+    def build_grid(self, grid: Expression) -> Expression:
+        """Return the SQL for the grid for which a row of the figures counts."""
+        return _look_up(self.successors, grid, otherwise=grid)
+
+    def counts_for(self, case_id: Expression, community: str) -> Condition:
+        """Return the condition that a case counts for a community."""
+        found = _IN_COMMUNITY.bindparams(counted_for=community, **self.params)
+        return case_id.in_(found.columns(sa.column("case_id")))
+
+
+def _look_up(codes: Mapping[str, str], key: Expression, *, otherwise: Expression) -> Expression:
+    if not codes:
+        return otherwise
+    return sa.func.coalesce(sa.literal(codes, JSONB).op("->>", return_type=sa.Text)(key), otherwise)
+
+
+def load_regrouping(connection: Connection, *, on: date | None = None) -> Regrouping:
+    """Return today's places; or else every grid by itself, in the community that it had `on` a day."""
+    changes = tuple(load_grid_changes(connection))
+    parents = tuple(map(tuple, connection.execute(_PARENTS))) if changes or on else ()
+    return _regroup(changes, parents, on)
+
+
+@lru_cache(maxsize=8)
+def _regroup(
+    changes: tuple[GridChange, ...], parents: tuple[tuple[str, str], ...], on: date | None
+) -> Regrouping:
+    parent_of = dict(parents)
+    then = {grid: find_community_on(grid, on or date.max, changes) for grid in parent_of}
+    communities = {
+        grid: found or parent_of.get(code, parent_of[grid]) for grid, (code, found) in then.items()
+    }
+    redrawn = frozenset(code for each in changes for code in (each.community_before, each.community_after))
+    if on is not None:
+        return Regrouping(redrawn.union(parent_of.values()), communities, {})
+    return Regrouping(
+        redrawn,
+        {grid: community for grid, community in communities.items() if community in redrawn},
+        {grid: code for grid, (code, _) in then.items() if code != grid},
+    )
