@@ -4,8 +4,11 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 from typing import Any
 
+from chassis.local_time import SHANGHAI
 from contracts.intake.queries import GetFigures
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
+from contracts.registry.events import Tier
+from contracts.registry.queries.reference import ListPlaces
 from gateway.app_services import app_services, context, send_query
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, MAIN_RATES, format_figure, split_valid_reports
@@ -27,6 +30,9 @@ def show_figures(_words: Words, month: str = "", scope: str = "", cut_on: str = 
     whole = _get_first_group_figures(district)
     groups = send_query(GetFigures(scope=chosen, since=first, until=until, cut_on=cut)).groups
     rest = tuple(_subtract_groups(each, groups) for each in whole if each.figure in MAIN_RATES)
+    today = district.at.astimezone(SHANGHAI).date()
+    # Only the communities of an earlier day may have ended.
+    units = send_query(ListPlaces(tier=Tier.COMMUNITY, ended=True)) if cut and chosen == "community" else ()
     return {
         "period": district,
         "last": district.until - timedelta(days=1),
@@ -44,6 +50,7 @@ def show_figures(_words: Words, month: str = "", scope: str = "", cut_on: str = 
         "whole": _format_rates(whole),
         "least": _MIN_CASES,
         "cut_on": cut,
+        "ended": {each.code for each in units if each.valid_to and each.valid_to <= today},
     }
 
 

@@ -390,6 +390,7 @@ total: { zh: "合计", en: "Total" }
 figures_before: { zh: "按调整前的社区看数据", en: "Figures by the old communities" }
 figures_after: { zh: "按调整后的社区看数据", en: "Figures by the new communities" }
 cut_on: { zh: "各网格按{day}所属的社区计算。", en: "Each grid counts for the community that it belonged to on {day}." }
+ended_unit: { zh: "{unit}（已撤销）", en: "{unit} (ended)" }
 elections: { zh: "选举", en: "Elections" }
 elected_committee: { zh: "居民委员会", en: "Residents' committee" }
 elected_representatives: { zh: "居民代表", en: "Representatives" }

@@ -30,7 +30,7 @@ from contracts.intake.views.figures import Figures, FigureView, GroupFigures
 from contracts.intake.views.incidents import PublicIncidents
 from contracts.intake.views.review import CaseTotals, FigureRows
 from contracts.registry.views.announcements import PublicAnnouncement, PublicAnnouncements
-from contracts.registry.views.reference import PlacePath
+from contracts.registry.views.reference import PlacePath, PlaceView
 from gateway.site.rates import FIGURES, format_figure
 from gateway.site.words import TEXTS
 from tests.component.gateway.cell import CASE_ID, THEN, Cell
@@ -243,6 +243,18 @@ def test_a_chosen_language_stays_on_every_link(public: Cell) -> None:
     page = opened(public, "/figures?lang=en").text
     links = re.findall(r'href="(/public/[^"]*)"', page)
     assert all("lang=" in link for link in links if not link.endswith((".css", "/feed")))
+
+
+def test_the_figures_of_an_earlier_day_mark_a_community_that_has_ended(public: Cell) -> None:
+    about = {"tier": "community", "parent": None, "name_zh": "", "name_en": "", "fictional": True}
+    public.rpc.answers["registry", "places"] = lambda _: tuple(
+        PlaceView(code=code, valid_from=date.min, valid_to=end, **about)
+        for code, end in (("gone", date(2012, 1, 1)), ("heir", None))
+    )
+    public.rpc.answers["intake", "figures"] = lambda asked: msgspec.structs.replace(
+        figures(asked), groups=tuple(GroupFigures(group=code, figures=()) for code in ("gone", "heir"))
+    )
+    assert opened(public, "/figures?cut_on=2011-12-31").text.count("（已撤销）") == 1
 
 
 def test_a_month_has_its_own_figures(public: Cell) -> None:

@@ -12,7 +12,7 @@ import { formatDateTime } from '../../time/format'
 import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import Tag from '../../ui/Tag.vue'
 import type { TableFilters } from './address'
-import { mergeFilters } from './filterState'
+import { hasEnded, mergeFilters } from './filterState'
 import Highlighted from './Highlighted.vue'
 import type { Selection } from './selection'
 import { caseTone } from './tone'
@@ -116,6 +116,7 @@ function subtitle({ number, confidential, counts }: TableRow): string {
           <td class="name">{{ categoryLabel(row) }}</td>
           <td class="name">
             {{ areaOfCase(row) ?? nameOfCode(row.grid) }}
+            <small v-if="hasEnded(row.community)" class="soft">{{ t.ended(nameOfCode(row.community)) }}</small>
             <small class="soft">
               <RegisterLink :household="row.household" :building="row.building?.code">{{ row.address }}</RegisterLink>
             </small>

@@ -66,10 +66,13 @@ export const areFiltersEqual = (one: PartialFilters, other: PartialFilters): boo
 export const mergeFilters = (filters: TableFilters, changes: PartialFilters): TableFilters =>
   parseFilters(toParameters({ ...filters, ...changes }))
 
+export const hasEnded = (community?: string | null): boolean =>
+  communities.value.some(each => each.code === community && !isOffered(each))
+
 /** Convert filters for the API. A dissolved community's cases are matched wherever they have moved. */
 export function toRequestBody(filters: TableFilters): Body<'/cases/table'> {
   const { community, ...others } = filters
-  const isDissolved = !filters.work && communities.value.some(each => each.code === community && !isOffered(each))
+  const isDissolved = !filters.work && hasEnded(community)
   return (isDissolved ? { ...others, ever_in: community } : filters) as Body<'/cases/table'>
 }
 
