@@ -304,7 +304,7 @@ def test_figures_go_on_past_a_transaction_larger_than_a_batch(
 ) -> None:
     # One transaction, with more entries than are read at a time.
     intake.ask(*((a_report(), WORKER) for _ in range(4)))
-    monkeypatch.setattr(projection, "_BATCH_SIZE", 2)
+    monkeypatch.setattr(projection, "BATCH_SIZE", 2)
     assert found(intake)["*", "completion"] == (0, 4)
 
 
