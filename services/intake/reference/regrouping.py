@@ -6,13 +6,13 @@ from datetime import date
 from functools import lru_cache
 from typing import NamedTuple
 
+import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import JSONB
 
 from chassis.data.sql import Condition, Expression
 from services.intake.reference.changes import GridChange, find_community_on
-from services.intake.reference.repository import load_grid_changes
 
 # Gives a row of `cases` its `home_grid` and `home_community`, if its building has gone to another grid.
 WITH_HOMES = """
@@ -25,7 +25,12 @@ LEFT JOIN (
 COUNTED_COMMUNITY = (
     "coalesce(CAST(:regrouped AS jsonb) ->> coalesce(home_grid, grid), home_community, community)"
 )
-_PARENTS = sa.text("SELECT code, parent FROM places WHERE tier = 'grid' ORDER BY code")
+# One short row, which is also the key of the cache. Only reorganisations and cuts need the grids.
+_HISTORY = sa.text("""
+SELECT CAST(json_agg(grid_change ORDER BY day, grid) AS text), CASE WHEN count(*) > 0 OR :is_cut THEN (
+    SELECT CAST(json_object_agg(code, parent) AS text) FROM places WHERE tier = 'grid'
+) END FROM grid_change
+""")
 _IN_COMMUNITY = sa.text(f"SELECT case_id FROM cases {WITH_HOMES} WHERE {COUNTED_COMMUNITY} = :counted_for")  # noqa: S608
 
 
@@ -71,16 +76,14 @@ def _look_up(codes: Mapping[str, str], key: Expression, *, otherwise: Expression
 
 def load_regrouping(connection: Connection, *, on: date | None = None) -> Regrouping:
     """Return today's places; or else every grid by itself, in the community that it had `on` a day."""
-    changes = tuple(load_grid_changes(connection))
-    parents = tuple(map(tuple, connection.execute(_PARENTS))) if changes or on else ()
-    return _regroup(changes, parents, on)
+    changes, parents = connection.execute(_HISTORY, {"is_cut": on is not None}).one()
+    return _regroup(changes or "[]", parents or "{}", on)
 
 
 @lru_cache(maxsize=8)
-def _regroup(
-    changes: tuple[GridChange, ...], parents: tuple[tuple[str, str], ...], on: date | None
-) -> Regrouping:
-    parent_of = dict(parents)
+def _regroup(changes_json: str, parents_json: str, on: date | None) -> Regrouping:
+    changes = msgspec.json.decode(changes_json, type=list[GridChange])
+    parent_of = msgspec.json.decode(parents_json, type=dict[str, str])
     then = {grid: find_community_on(grid, on or date.max, changes) for grid in parent_of}
     communities = {
         grid: found or parent_of.get(code, parent_of[grid]) for grid, (code, found) in then.items()
