@@ -1,6 +1,6 @@
 """Assembles a community's report 居务公开 from three services. If one fails, there is no report."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 from datetime import timedelta
 
 import msgspec
@@ -15,11 +15,11 @@ from contracts.governance.views.community_reports import (
     format_money,
 )
 from contracts.intake.queries import GetFigures, GetProcedureCounts
-from contracts.intake.views.figures import Figures, FigureView
+from contracts.intake.views.figures import Figures
 from contracts.registry.queries.rounds import GetCareCounts
 from contracts.terms import TERMS
 from contracts.vocabulary import Name
-from gateway.app_services import principal, send_query
+from gateway.app_services import send_query
 from gateway.site.rates import FIGURES, MAIN_RATES, format_figure
 from gateway.site.words import TEXTS
 
@@ -35,9 +35,7 @@ def assemble_report(query: GetCivicSummary) -> ReportContent:
     care = send_query(GetCareCounts(code=query.code, since=civic.since, until=civic.until))
     cared = {**msgspec.structs.asdict(care), "applications": matters.applications}
     lines = {
-        ReportSubject.CASES: tuple(
-            _build_case_lines(figures, principal().list_with_predecessors(query.code))
-        ),
+        ReportSubject.CASES: tuple(_build_case_lines(figures, query.code)),
         ReportSubject.DECISIONS: tuple(_build_decision_lines(civic)),
         ReportSubject.MONEY: tuple(
             ReportLine(label=_format_label(key), value=_repeat_in_both_languages(yuan))
@@ -68,23 +66,11 @@ def assemble_report(query: GetCivicSummary) -> ReportContent:
     )
 
 
-def _sum_figures(figures: Figures, communities: Collection[str]) -> dict[str, FigureView]:
-    """Add up the numerators and denominators of these communities, by figure."""
-    found = [each for group in figures.groups if group.group in communities for each in group.figures]
-    return {
-        name: FigureView(
-            figure=name,
-            numerator=sum(each.numerator for each in found if each.figure == name),
-            denominator=sum(each.denominator for each in found if each.figure == name),
-            value=None,
-        )
-        for name in {each.figure for each in found}
+def _build_case_lines(figures: Figures, community: str) -> Iterator[ReportLine]:
+    """Yield the report's lines about the cases that count for a community."""
+    own = {
+        each.figure: each for group in figures.groups if group.group == community for each in group.figures
     }
-
-
-def _build_case_lines(figures: Figures, communities: Collection[str]) -> Iterator[ReportLine]:
-    """Yield the report's lines about the cases of a community and its predecessors."""
-    own = _sum_figures(figures, communities)
     accepted, spot = own.get("acceptance"), own.get("spot")
     yield _build_line("reported", accepted.denominator if accepted else 0)
     yield _build_line("accepted", accepted.numerator if accepted else 0)

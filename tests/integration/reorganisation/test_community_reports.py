@@ -108,7 +108,6 @@ def test_the_heir_withdraws_the_texts_of_a_community_that_has_ended(town):
 def test_the_heirs_report_counts_the_work_and_the_money_of_its_predecessor(town, monkeypatch):
     def draft(code, **scope):
         caller = replace(town.who(f"committee-{code}"), scope={"community": code, **scope})
-        monkeypatch.setattr(report_content, "principal", lambda: caller)
         monkeypatch.setattr(report_content, "send_query", lambda query: town.ask(query, caller))
         found = report_content.assemble_report(GetCivicSummary(code=code, year=town.today.year))
         return [(line.label.en, line.value.en) for each in found.sections for line in each.lines]
