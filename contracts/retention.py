@@ -216,6 +216,15 @@ RETENTION = (
         why="relatives may ask what was agreed",
         period=30 * _DAY,
         since="ended_at",
+        only="kind = 'watch' AND coalesce(change, '') NOT IN ('died', 'moved_away')",
+    ),
+    Kept(
+        database="registry",
+        table="commitment",
+        holds="watches that a death or a departure has ended, encrypted",
+        why="they resume if that was a mistake",
+        period=180 * _DAY,
+        since="ended_at",
         only="kind = 'watch'",
     ),
     Kept(

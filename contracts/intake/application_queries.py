@@ -7,6 +7,8 @@ from msgspec import UNSET, UnsetType
 
 from contracts.intake.queries import IntakeQuery
 from contracts.intake.views.applications import ApplicationList, Catalogue
+from contracts.rpc import WritingQuery
+from contracts.vocabulary import ChosenPlace
 
 
 class GetCatalogue(IntakeQuery[Catalogue]):
@@ -26,3 +28,16 @@ class ListApplications(IntakeQuery[ApplicationList]):
     errand: UUID | None = None
     applicant: UUID | None = None
     mine: bool | UnsetType = UNSET
+
+
+class ListMovedApplicants(IntakeQuery[tuple[UUID, ...]]):
+    """The applicants whose applications lack the address to which they have moved."""
+
+    method: ClassVar[str] = "moved_applicants"
+
+
+class NoteApplicantHomes(IntakeQuery[None], WritingQuery[None]):
+    """Write these persons' homes into their applications that lack an address."""
+
+    method: ClassVar[str] = "note_applicant_homes"
+    homes: dict[UUID, ChosenPlace]

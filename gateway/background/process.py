@@ -8,6 +8,7 @@ from gateway.app_services import AppServices, app_services_of
 from gateway.auth.repository import SqlSessions
 from gateway.background.access import record_access
 from gateway.background.cleanup import clean_up
+from gateway.background.doors import copy_doors
 from gateway.background.duty_phones import copy_duty_phones
 from gateway.background.eraser import Eraser
 from gateway.background.expiry import MediaExpiry
@@ -22,7 +23,7 @@ from gateway.speech.client import SpeechClient
 from gateway.speech.settings import read_speech_settings
 
 _CLEANUP_EVERY_S, _ERASURE_EVERY_S, _PAIRS_EVERY_S = 600.0, 30.0, 5.0
-_TRANSCRIPTION_EVERY_S, _STOP_CHECK_S = 2.0, 0.5
+_TRANSCRIPTION_EVERY_S, _STOP_CHECK_S, _DOORS_EVERY_S = 2.0, 0.5, 5.0
 _DUTY_PHONES_EVERY_S, _STRIPPING_EVERY_S, _ACCESS_EVERY_S = 10.0, 10.0, 5.0
 
 
@@ -56,6 +57,7 @@ class GatewayChild(Worker):
         timers.start("cleanup", partial(clean_up, *stores, pending, expiry), every_s=_CLEANUP_EVERY_S).set()
         timers.start("pair", partial(finish_pairs, pending, rpc), every_s=_PAIRS_EVERY_S)
         timers.start("duty_phones", partial(copy_duty_phones, rpc), every_s=_DUTY_PHONES_EVERY_S)
+        timers.start("doors", partial(copy_doors, rpc), every_s=_DOORS_EVERY_S)
         strip = partial(strip_files, database, services.storage, rpc)
         timers.start("stripping", strip, every_s=_STRIPPING_EVERY_S)
         timers.start("access", partial(record_access, SqlSessions(database), rpc), every_s=_ACCESS_EVERY_S)

@@ -41,12 +41,16 @@ class Whereabouts(msgspec.Struct, frozen=True):
 
 
 class PersonChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A person's death, its undoing, or a move. A home is None if they had or have none in the district."""
+    """A person's death, its undoing, or a move. A home is None if they had or have none in the district.
+
+    A change `is_undoing` if it takes back a mistaken one, so that matters go on as if there had been neither.
+    """
 
     person_id: UUID
     change: Change
     before: Whereabouts | None
     after: Whereabouts | None
+    is_undoing: bool = False
 
 
 class BuildingTransfer(msgspec.Struct, frozen=True, kw_only=True):

@@ -134,6 +134,7 @@ def applied_from_home_and_withdrawn(trail: Trail) -> None:
 @walks(
     cases="""
         awaiting_reporter timer return_to_window reported
+        reported timer resume_wait awaiting_reporter
         reported command discontinue cancelled
         awaiting_reporter command discontinue cancelled
     """
@@ -150,6 +151,10 @@ def discontinued_after_a_death_and_a_departure(trail: Trail) -> None:
         case_id = trail.follow(taken.json()["case_id"])
         assert clerk.post(f"/people/{person_id}/{route}", change).ok
         eventually(partial(trail.case, case_id), lambda case: bool(case.get("absences")))
+        if "died_on" in change:
+            for again, state in (({"remove": ["died_on"]}, "awaiting_reporter"), (change, "reported")):
+                assert clerk.post(f"/people/{person_id}/{route}", {"reason": "登记错了人"} | again).ok
+                trail.case_when(case_id, state)
         ended = clerk.post(f"/applications/{case_id}/papers", {"on_absence": "discontinue"})
         assert ended.ok, ended.text
 

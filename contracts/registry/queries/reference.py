@@ -28,7 +28,7 @@ from contracts.registry.views.reference import (
 )
 from contracts.registry.views.units import UnitChoices
 from contracts.tables import NO_CHOICE, TableChoice
-from contracts.vocabulary import Point
+from contracts.vocabulary import ChosenPlace, Point
 
 
 class ListPlaces(RegistryQuery[tuple[PlaceView, ...]]):
@@ -58,6 +58,13 @@ class FindGrid(RegistryQuery[GridFound]):
     method: ClassVar[str] = "find_grid"
     points: tuple[Point, ...] = ()
     building: Code | None = None
+
+
+class FindHomes(RegistryQuery[dict[UUID, ChosenPlace]]):
+    """The present homes of those of these persons who live in the district. Only the system may ask."""
+
+    method: ClassVar[str] = "find_homes"
+    person_ids: tuple[UUID, ...]
 
 
 class NamePlaces(RegistryQuery[tuple[PlacePath, ...]]):

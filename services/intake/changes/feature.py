@@ -2,9 +2,10 @@
 
 from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, WhenDue, kept
 from services.intake.case.hooks import BEFORE_SAVE, EXTEND_VIEW
-from services.intake.changes import absent_persons, alarms, disclosure, persons, places, staff
+from services.intake.changes import absent_persons, alarms, disclosure, doors, persons, places, staff
 
 CHANGES = Feature(
+    queries=doors.QUERIES,
     events=(*alarms.EVENTS, *persons.EVENTS, *staff.EVENTS),
     timers=(
         WhenDue("move_cases", places.move_all),

@@ -6,6 +6,7 @@ import sqlalchemy as sa
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
+from chassis.data.working_years import WorkingYears
 from chassis.processing.events import on
 from contracts.changes import LOCAL_MOVES, PersonStatus
 from contracts.intake.events import MovedWith
@@ -13,13 +14,14 @@ from contracts.intake.views.absences import AbsenceCause
 from contracts.intake.views.proceedings import CasePerson, PersonPart
 from contracts.registry.events import PersonChanged, PersonDeleted
 from services.intake.case.lifecycle.advancing import Outcome
+from services.intake.case.lifecycle.time_limits import start_wait
 from services.intake.case.model.absence import is_secret
 from services.intake.case.model.case import Case
 from services.intake.case.model.proceeding import get_application, get_record
 from services.intake.case.model.states import STILL_OPEN, State
 from services.intake.case.model.values import Absence
 from services.intake.case.steps import triage
-from services.intake.case.store.repository import CaseStore, WaitStore
+from services.intake.case.store.repository import CaseStore, Timeline, WaitStore
 from services.intake.case.store.saving import save
 from services.intake.changes import steps
 from services.intake.changes.absent_persons import AbsenceStore
@@ -67,7 +69,7 @@ def note_missed_absences(database: Database) -> None:
 
 
 def note_absence(case: Case, absence: Absence, uow: UnitOfWork) -> Case:
-    """Save an absence in a locked case, which then no longer waits for an absent reporter's answer."""
+    """Save an absence in a locked case, which waits for its reporter only while they are there."""
     tells_lead = not case.work.returned and may_tell_department(uow.connection, case, case.work.lead)
     outcome = steps.note_absence(case, absence, tells_lead=tells_lead, now=uow.now)
     if outcome.case is case:
@@ -80,7 +82,16 @@ def note_absence(case: Case, absence: Absence, uow: UnitOfWork) -> Case:
     )
     if resumed:
         save(resumed, uow)
+    elif absence.cause is None and case.state is State.REPORTED:
+        _resume_wait(case, uow)
     return uow.store(CaseStore).get(case.case_id) or case
+
+
+def _resume_wait(case: Case, uow: UnitOfWork) -> None:
+    if resumed := steps.resume_wait(case, uow.store(Timeline).timeline_of(case), now=uow.now):
+        save(resumed, uow)
+        # A step starts its time limit afresh, but this one runs from when the wait began.
+        uow.store(WaitStore).put(case.case_id, start_wait(resumed.case, uow.store(WorkingYears).calendar))
 
 
 def _record(absence: Absence, uow: UnitOfWork) -> list[Case]:
@@ -96,7 +107,7 @@ def _record(absence: Absence, uow: UnitOfWork) -> list[Case]:
 
 
 def _follow_applicant(case: Case, event: PersonChanged, uow: UnitOfWork) -> None:
-    """Give an application to the window of its applicant's new home; the register has the address.
+    """Give an application to the window of its applicant's new home; `doors` adds the address.
 
     The case keeps the code of the new building, so that it follows that. One that has been set aside follows
     it when it is restored.

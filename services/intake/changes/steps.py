@@ -1,15 +1,19 @@
 """Records in a case that one of its persons has died, left or returned. Pure."""
 
+from collections.abc import Sequence
 from datetime import datetime
+from itertools import groupby
+from operator import attrgetter
 
 from msgspec.structs import replace
 
+from chassis.local_time import to_local_day
 from contracts.categories import Flag
 from contracts.intake.events import AbsenceNews, CaseAbsenceNoted
 from contracts.intake.views.absences import AbsenceCause
 from contracts.procedures import Procedure
 from contracts.registry.events import AlarmNews, WatchRole
-from services.intake.case.lifecycle.advancing import Actor, Outcome, Values, advance, build_event
+from services.intake.case.lifecycle.advancing import Actor, Entry, Outcome, Values, advance, build_event
 from services.intake.case.lifecycle.permissions import check_timer_step, find_timer_row
 from services.intake.case.model.absence import (
     REPORTER,
@@ -19,7 +23,7 @@ from services.intake.case.model.absence import (
     set_absence,
 )
 from services.intake.case.model.case import Case
-from services.intake.case.model.proceeding import get_application, get_mediation, get_record
+from services.intake.case.model.proceeding import TIME_FOR_PAPERS, get_application, get_mediation, get_record
 from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, By, State, Step
 from services.intake.case.model.values import Absence
 
@@ -79,6 +83,34 @@ def return_to_window(case: Case, *, now: datetime) -> Outcome | None:
         return None
     record = replace(get_record(case), application=replace(application, to_check=True), waits_until=None)
     return advance(case, row, Actor(By.SYSTEM, now), changes={"proceeding": record})
+
+
+def resume_wait(case: Case, timeline: Sequence[Entry], *, now: datetime) -> Outcome | None:
+    """恢复等待补充: wait as before, if an absence cut the wait short and the case has not moved on since."""
+    row = find_timer_row(case, Step.RESUME_WAIT, now)
+    entered = [next(run) for _, run in groupby(timeline, key=attrgetter("state"))]
+    if row is None or not entered or not _was_cut_short(entered[-1]):
+        return None
+    # After an earlier undoing, the wait is still the first one.
+    began = next(
+        each for each in reversed(entered) if each.state == row.target and each.step != Step.RESUME_WAIT
+    )
+    changes = {}
+    if entered[-1].step == Step.RETURN_TO_WINDOW and (application := get_application(case)):
+        changes["proceeding"] = replace(
+            get_record(case),
+            application=replace(application, to_check=False),
+            waits_until=to_local_day(began.at) + TIME_FOR_PAPERS,
+        )
+    resumed = advance(case, row, Actor(By.SYSTEM, now), changes=changes)
+    return resumed._replace(case=resumed.case.with_changes(state_since=began.at))
+
+
+def _was_cut_short(ending: Entry) -> bool:
+    """Return whether the system ended a wait before its time, which it does only for an absence."""
+    if ending.step == Step.RESUME_TRIAGE and (due_at := ending.detail.get("due_at")):
+        return ending.at < datetime.fromisoformat(due_at)
+    return ending.step == Step.RETURN_TO_WINDOW
 
 
 def release_mediator(case: Case, *, now: datetime) -> Outcome:

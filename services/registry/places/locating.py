@@ -1,15 +1,17 @@
 """Finds the grid for a report that does not name one, and where places lie in the tree."""
 
 from collections.abc import Iterable, Mapping
+from uuid import UUID
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
+from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
-from chassis.processing.queries import answer, answer_anyone
+from chassis.processing.queries import answer, answer_anyone, answer_system
 from contracts.registry.events import Tier
-from contracts.registry.queries.reference import FindGrid, LocatePlaces, NamePlaces
+from contracts.registry.queries.reference import FindGrid, FindHomes, LocatePlaces, NamePlaces
 from contracts.registry.views.reference import GridFound, PlacePath
 from contracts.vocabulary import Building, ChosenPlace, Point, Role
 from services.distance import measure_distance_m
@@ -21,6 +23,9 @@ from services.registry.places.outlines.repository import list_grid_outlines
 
 # Grids of the district lie about 400 m apart.
 FARTHEST_M = 300.0
+_HOMES = sa.text(
+    "SELECT person_id, household FROM residence WHERE person_id = ANY(:ids) AND valid_to IS NULL"
+)
 
 
 def find_nearest_grid(point: Point, places: Iterable[Place]) -> str | None:
@@ -42,6 +47,13 @@ def find_grid(database: Database, principal: Principal, query: FindGrid) -> Grid
             home = repository.find_home_grid(connection, principal.account)
             return GridFound(grid=home, by_home=True) if home else GridFound(grid=None)
         return GridFound(grid=found)
+
+
+def find_homes(database: Database, _context: Context, query: FindHomes) -> dict[UUID, ChosenPlace]:
+    """Return the homes of these persons, as places of their cases."""
+    with database.reading() as connection:
+        homes = connection.execute(_HOMES, {"ids": list(query.person_ids)}).all()
+    return {key: place for key, household in homes if (place := _choose_place(database, household).place)}
 
 
 def locate_places(database: Database, principal: Principal, query: LocatePlaces) -> tuple[PlacePath, ...]:
@@ -133,6 +145,7 @@ def _get_position(place: Place) -> Point | None:
 
 QUERIES = (
     answer(FindGrid, find_grid),
+    answer_system(FindHomes, find_homes),
     answer(LocatePlaces, locate_places),
     answer_anyone(NamePlaces, name_places),
 )

@@ -17,6 +17,7 @@ from contracts.registry.views.people import Relation
 from contracts.registry.views.updates import UpdateDetails
 from contracts.registry.views.updates import UpdateKind as Kind
 from services.registry.deleted_persons import Deletion, record_deletion
+from services.registry.residents.changes.repository import mark_undone
 from services.registry.residents.moves.handlers import list_household_members
 from services.registry.residents.people import repository
 from services.registry.residents.people.correction import Correction
@@ -158,6 +159,7 @@ def _refuse_second_head(ended: Residence, uow: UnitOfWork) -> None:
 
 def _reopen(ended: Residence, replaced: Replaced, uow: UnitOfWork) -> None:
     repository.correct_residence(uow.connection, ended, replace(ended, valid_to=None))
+    mark_undone(uow.connection, ended.person_id)
     change_facts(ended.person_id, uow, tenure=replaced.tenure, lives_alone=replaced.lives_alone)
     mark_occupied(ended.household, uow)
 

@@ -28,6 +28,7 @@ def test_it_asks_for_duty_numbers_and_with_a_speech_server_for_recordings(
     assert jobs.keys() - {"transcription"} == {
         "cleanup",
         "pair",
+        "doors",
         "duty_phones",
         "stripping",
         "access",

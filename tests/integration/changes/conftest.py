@@ -1,5 +1,6 @@
 from contextlib import ExitStack, contextmanager
 from datetime import timedelta
+from functools import partial
 from itertools import count
 from typing import NamedTuple
 
@@ -84,16 +85,24 @@ def open_world(databases, cast, tmp_path_factory):
     """Give a function that opens a fresh world for a `with` block."""
 
     @contextmanager
-    def open_copy():
+    def open_copy(of=_TEMPLATE):
         prefix = f"{_TEMPLATE}_{next(_numbers)}"
         try:
-            with _open_world(databases, prefix, tmp_path_factory.mktemp("media"), of=_TEMPLATE) as world:
+            with _open_world(databases, prefix, tmp_path_factory.mktemp("media"), of=of) as world:
                 world.neighbours = cast.neighbours
                 yield world
         finally:
             _drop(databases, prefix)
 
     return open_copy
+
+
+@pytest.fixture(scope="module")
+def store_world(databases, cast, tmp_path_factory):
+    """Give a function that opens a world, and a name by which `open_world` copies it once it is closed."""
+    prefix = f"{_TEMPLATE}_{next(_numbers)}"
+    yield partial(_open_world, databases, prefix, tmp_path_factory.mktemp("media"), of=_TEMPLATE), prefix
+    _drop(databases, prefix)
 
 
 @pytest.fixture

@@ -15,6 +15,7 @@ from contracts.changes import Change
 from demo.district.accounts import make_demo_account
 from demo.district.seed import define_accounts
 from demo.http_client import RefusedError
+from gateway.background.doors import copy_doors
 from gateway.background.eraser import Eraser
 from gateway.clock import READ_AGAIN_S
 from services.registry.accounts.passwords import get_password_hasher
@@ -157,6 +158,7 @@ class World:
                 timer.run(self.cell.databases[service])
             self.cell.deliver()
             if self.cell.messages["events"] == before:
+                copy_doors(self.cell)
                 return
 
     def advance(self, by):

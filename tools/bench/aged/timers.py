@@ -69,6 +69,7 @@ def _list_gateway_jobs() -> Jobs:
     from gateway.app_services import app_services_of  # noqa: PLC0415 - slow to import
     from gateway.auth.repository import SqlSessions  # noqa: PLC0415
     from gateway.background.access import record_access  # noqa: PLC0415
+    from gateway.background.doors import copy_doors  # noqa: PLC0415
     from gateway.background.duty_phones import copy_duty_phones  # noqa: PLC0415
     from gateway.background.eraser import Eraser  # noqa: PLC0415
     from gateway.background.expiry import MediaExpiry  # noqa: PLC0415
@@ -85,6 +86,7 @@ def _list_gateway_jobs() -> Jobs:
     return {
         **{f"cleanup {type(each).__name__}": each.delete_expired for each in (*stores, pending, expiry)},
         "pair": partial(finish_pairs, pending, rpc),
+        "doors": partial(copy_doors, rpc),
         "duty_phones": partial(copy_duty_phones, rpc),
         "stripping": partial(strip_files, database, services.storage, rpc),
         "access": partial(record_access, SqlSessions(services.database), rpc),

@@ -28,6 +28,7 @@ _MOVING_STEPS = {
         "mediate_at_door": "answered",
         "issue_certificate": "closed",
         "notify_missing": "awaiting_reporter",
+        "resume_wait": "awaiting_reporter",
         "discontinue": "cancelled",
         "refuse": "refused",
         "classify": "classified",

@@ -24,7 +24,7 @@ const zh = {
   endings: {
     withdrawn: '本人在手机上结束了守望，请核实。',
     by_staff: '工作人员结束了守望。',
-    moved: '居民登记显示已迁出本区。30天内迁回或撤销登记，守望会自动恢复。',
+    moved: '居民登记显示已迁出本区。30天内迁回，或180天内撤销登记，守望会自动恢复。',
     died: '居民登记显示已去世。如有误，请联系服务中心更正，守望会自动恢复。',
   },
   toResume: '如需恢复，请联系网格员。',
@@ -194,7 +194,7 @@ const en: typeof zh = {
     withdrawn: 'The person ended it on their phone. Please confirm this with them.',
     by_staff: 'A member of staff ended it.',
     moved:
-      'The register says that the person has left the district. If they are back within 30 days, the watch resumes.',
+      'The register says that the person has left the district. If they are back within 30 days, or the entry is undone, the watch resumes.',
     died: 'The register says that the person has died. If that is wrong, ask the service centre to correct it; the watch then resumes.',
   },
   toResume: 'To start it again, ask the grid worker.',

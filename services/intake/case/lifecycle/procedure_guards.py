@@ -47,6 +47,13 @@ def awaits_papers_of_the_dead(facts: GuardInput) -> bool:
     return is_waiting and has_reporter_died(case) and not is_secret(case)
 
 
+def has_its_reporter_back(facts: GuardInput) -> bool:
+    """The absence that ended the wait is over, and the papers or the answer are still missing."""
+    case, application = facts.case, get_application(facts.case)
+    lacks = case.report.question_open or bool(application and application.missing and application.to_check)
+    return lacks and not (is_reporter_absent(case) or is_secret(case) or case.danger.is_active)
+
+
 def has_lost_its_applicant(facts: GuardInput) -> bool:
     """The case is an application and no danger, and the window may know that its applicant is gone."""
     case = facts.case

@@ -117,6 +117,8 @@ LOOP: tuple[Row, ...] = (
             when=procedure_guards.takes_papers, guard=(guards.check_file_limit,), emits=events.CaseProceeded),
     timer(State.AWAITING_REPORTER, Step.RETURN_TO_WINDOW, State.REPORTED, _SYSTEM,
           when=procedure_guards.awaits_papers_of_the_dead),
+    timer(State.REPORTED, Step.RESUME_WAIT, State.AWAITING_REPORTER, _SYSTEM,
+          when=procedure_guards.has_its_reporter_back),
     *(command(state, Step.DISCONTINUE, State.CANCELLED, _WINDOW, when=procedure_guards.has_lost_its_applicant,
               emits=events.CaseCancelled) for state in ON_THE_WAY[:2]),
     command(State.REPORTED, Step.ISSUE_CERTIFICATE, State.CLOSED, _WINDOW, when=guards.is_implied,

@@ -1,5 +1,7 @@
 """The record of a case's application, mediation or petition, and how the loop's steps affect it. Pure."""
 
+from datetime import timedelta
+
 from msgspec.structs import replace
 
 from chassis.principal import Principal
@@ -10,6 +12,8 @@ from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import AGREEMENTS, STAFF, Procedure
 from services.intake.case.model.case import Case
 from services.intake.case.model.states import SIX_STEPS, State
+
+TIME_FOR_PAPERS = timedelta(days=30)
 
 
 def get_record(case: Case) -> CaseProceeding:

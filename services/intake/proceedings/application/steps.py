@@ -1,6 +1,6 @@
 """一口受理: the window takes an application, asks once for all that is missing, and passes it on. Pure."""
 
-from datetime import datetime, timedelta
+from datetime import datetime
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -25,15 +25,13 @@ from services.intake.case.lifecycle.table import Row
 from services.intake.case.model import validation
 from services.intake.case.model.absence import has_reporter_died, is_reporter_absent
 from services.intake.case.model.case import Case, add_documents
-from services.intake.case.model.proceeding import get_application, get_record
+from services.intake.case.model.proceeding import TIME_FOR_PAPERS, get_application, get_record
 from services.intake.case.model.states import State, Step
 from services.intake.case.model.values import Stage
 from services.intake.case.steps import reporting
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.reference.values import Category
-
-TIME_FOR_PAPERS = timedelta(days=30)
 
 
 class Destination(NamedTuple):

@@ -21,13 +21,19 @@ _IS_RUNNING = sa.exists().where(
     parts.c.building == targets.c.building,
     parts.c.ended_at.is_(None),
 )
+# A building that is on a list only because of a mistaken move.
+_DELETE_EMPTY = sa.delete(parts).where(
+    ~sa.exists().where(targets.c.canvass_id == parts.c.canvass_id, targets.c.building == parts.c.building)
+)
 
 
 def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
     """Move the open targets of running canvasses to their persons' homes, and tell the new grid workers."""
     homes = {each.person_id: home for each in changes if (home := find_present_home(each))}
     news, query = Newsletter(uow), _select_open(equals_any(targets.c.person_id, homes))
-    for target in uow.store(Targets).lock_selected(query.order_by(targets.c.target_id).with_for_update()):
+    found = uow.store(Targets).lock_selected(query.order_by(targets.c.target_id).with_for_update())
+    followed = {each.canvass_id for each in found}
+    for target in found:
         assert target.person_id is not None, "it was found by its person"
         home = homes[target.person_id]
         building = repository.find_building(uow.connection, home.household or "")
@@ -42,6 +48,14 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
             canvass = uow.store(Canvasses).get(target.canvass_id)
             told = _choose_news(is_roll_call=bool(canvass and canvass.incident_id))
             news.tell_staff(told, target.canvass_id, community=home.community, grid=home.grid)
+    if undone := [each.before.building for each in changes if each.is_undoing and each.before]:
+        uow.keep()
+        uow.flush()
+        uow.connection.execute(
+            _DELETE_EMPTY.where(
+                equals_any(parts.c.building, undone), equals_any(parts.c.canvass_id, followed)
+            )
+        )
     news.send()
 
 

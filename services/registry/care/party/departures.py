@@ -16,41 +16,40 @@ from contracts.registry.events import PartyNews, PartyTold
 from services.registry.accounts.account import find_unit
 from services.registry.accounts.repository import AccountStore
 from services.registry.care.party.repository import list_secretaries
+from services.registry.care.rounds.following import find_present_home
 from services.registry.hooks import PersonChange
 
-# A death sets `ended_at` and leaves the state, so that the offer can resume where it was.
+# A death or a move sets `ended_at` and leaves the state, so that the offer can resume where it was.
 _SUSPEND = sa.text("""
-UPDATE party_offer SET ended_at = :now WHERE person_id = :id AND ended_at IS NULL
+UPDATE party_offer SET ended_at = :now
+WHERE person_id = :id AND ended_at IS NULL AND community IS DISTINCT FROM :community
 RETURNING offer_id, community
 """)
 _RESUME = sa.text("""
 UPDATE party_offer SET ended_at = NULL, community = :community
 WHERE person_id = :id AND ended_at IS NOT NULL AND state <> 'ended' RETURNING offer_id, community
 """)
-_END = sa.text("""
-UPDATE party_offer SET state = 'ended', ended_at = :now
-WHERE person_id = :id AND state <> 'ended' AND community IS DISTINCT FROM :community
-RETURNING offer_id, community
-""")
+_END = sa.text("UPDATE party_offer SET state = 'ended' WHERE person_id = :id AND ended_at IS NOT NULL")
 _OPEN = sa.text("SELECT offer_id, community FROM party_offer WHERE person_id = :id AND ended_at IS NULL")
 _MEMBERS = sa.text("SELECT person_id FROM party_offer WHERE person_id = ANY(:ids) AND state <> 'ended'")
 _RELEASE = sa.text("DELETE FROM party_secretary WHERE organisation = :unit AND account_id = :id")
 
 
 def apply_person_changes(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
-    """End the offers of members who have died or left the community, and resume them if a death is undone."""
+    """End the offers of members who have died or left the community, and resume them if that is undone."""
     members = set(uow.connection.scalars(_MEMBERS, {"ids": [each.person_id for each in changes]}))
     for each in changes:
         if each.person_id not in members:
             continue
-        community = None if each.after is None else each.after.community
-        params = {"id": each.person_id, "now": uow.now, "community": community}
-        if each.change is Change.DEATH_UNDONE and community is not None:
-            _tell_secretaries(PartyNews.OFFER_RESUMED, _RESUME, params, uow)
-        else:
-            _tell_secretaries(
-                PartyNews.OFFER_ENDED, _SUSPEND if each.change is Change.DEATH else _END, params, uow
-            )
+        home = find_present_home(each)
+        params = {"id": each.person_id, "now": uow.now, "community": home and home.community}
+        if not each.is_undoing:
+            # Only the latest change can be undone.
+            uow.connection.execute(_END, params)
+        if each.change is not Change.MOVE_IN_COMMUNITY:
+            if each.is_undoing and home is not None:
+                _tell_secretaries(PartyNews.OFFER_RESUMED, _RESUME, params, uow)
+            _tell_secretaries(PartyNews.OFFER_ENDED, _SUSPEND, params, uow)
 
 
 def report_deleted(person_id: UUID, uow: UnitOfWork) -> None:

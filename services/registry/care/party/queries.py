@@ -11,7 +11,7 @@ from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.registry.events import Tier
 from contracts.registry.queries.organisation import GetPartyWork, ListOwnOffers
-from contracts.registry.views.party import Offers, OfferView, PartyWork
+from contracts.registry.views.party import Offers, OfferState, OfferView, PartyWork
 from services.registry.care.party import repository
 from services.registry.care.party.authority import find_secretary_scope, require_member
 from services.registry.care.party.repository import Offer
@@ -55,7 +55,7 @@ def build_offer_views(connection: Connection, offers: Sequence[Offer]) -> tuple[
         OfferView(
             offer_id=each.offer_id,
             name=persons[each.person_id].name,
-            state=each.state,
+            state=each.state if each.ended_at is None else OfferState.ENDED,
             community=each.community,
             home=each.home,
             services=each.services,

@@ -102,7 +102,8 @@ class Commitment(msgspec.Struct, frozen=True, kw_only=True):
     `every_days` is the interval between regular visits. `reason` says why the commitment ended. `person_id`
     is the beneficiary, if there is one. `helpers` are the neighbours and relatives in a watch, or the
     volunteers for a task. `alarm_at` is the time at which a watch escalates automatically. `moved_on` is
-    the day on which the commitment followed somebody to its present household.
+    the day on which the commitment followed somebody to its present household, and `came_from` the one
+    before.
     """
 
     commitment_id: UUID
@@ -132,6 +133,7 @@ class Commitment(msgspec.Struct, frozen=True, kw_only=True):
     agreement_id: UUID | None = None
     confidential: bool = False
     moved_on: date | None = None
+    came_from: str | None = None
     change: CommitmentChange | None = None
 
     @property
@@ -365,7 +367,11 @@ def end_without_reason(commitment: Commitment, *, by: Role, at: datetime) -> Com
     Raises: IllegalTransition.
     """
     return msgspec.structs.replace(
-        commitment, state=require_transition(commitment, Step.END, by).target, ended_at=at, change=None
+        commitment,
+        state=require_transition(commitment, Step.END, by).target,
+        ended_at=at,
+        change=None,
+        came_from=None,
     )
 
 
@@ -391,7 +397,7 @@ def end(commitment: Commitment, *, reason: str, by: Role, at: datetime) -> Commi
     row = require_transition(commitment, Step.END, by)
     why = fit_text(reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH)
     return msgspec.structs.replace(
-        commitment, state=row.target, reason=why, ended_at=at, alarm_at=None, change=None
+        commitment, state=row.target, reason=why, ended_at=at, alarm_at=None, change=None, came_from=None
     )
 
 

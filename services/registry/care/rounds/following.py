@@ -38,7 +38,10 @@ _LOCKED = (
     .with_for_update()
 )
 _IS_OPEN = _row.ended_at.is_(None)
+_DEPARTURES = (CommitmentChange.DIED, CommitmentChange.MOVED_AWAY)
 _HAS_LAPSED = (_row.state == "ended") & is_one_of(_row.change, ("died", "moved_away"))
+# Whoever ends a commitment clears `came_from`, so a plan that still has it went into its host's.
+_WAS_MERGED = (_row.kind == "visit") & _row.came_from.is_not(None) & _row.person_id.is_(None)
 _STAYS = sa.text("""
 SELECT person_id, valid_from, least(valid_to, died_on) AS until FROM residence JOIN person USING (person_id)
 WHERE household = :household
@@ -70,7 +73,9 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
             by_home.setdefault(household, []).append(each)
     by_person = {each.person_id: each for each in changes}
     is_of_household = _row.person_id.is_(None) & equals_any(_row.household, list(by_home))
-    query = _LOCKED.where(equals_any(_row.person_id, by_person) | is_of_household, _IS_OPEN | _HAS_LAPSED)
+    query = _LOCKED.where(
+        equals_any(_row.person_id, by_person) | is_of_household, _IS_OPEN | _HAS_LAPSED | _WAS_MERGED
+    )
     follower = _Follower(uow)
     for found in uow.store(Commitments).lock_selected(query):
         # An earlier one may have been merged into it.
@@ -115,6 +120,13 @@ def find_present_home(change: PersonChange) -> Home | None:
     return Home(community=home.community, grid=home.grid, household=home.household)
 
 
+def is_back(changes: Sequence[PersonChange], *, has_died: bool, away_for: timedelta) -> bool:
+    """Return whether what a death or a departure has ended resumes: after a mistake, or a short absence."""
+    if has_died:
+        return any(each.change is Change.DEATH_UNDONE for each in changes)
+    return away_for <= GRACE or any(each.is_undoing and each.before is None for each in changes)
+
+
 class _Follower:
     """Applies the changes of one transaction."""
 
@@ -126,10 +138,18 @@ class _Follower:
         """Apply changes to a commitment that names no person, and so is owed to a whole household."""
         rows = self._uow.connection.execute(_STAYS, {"household": commitment.household})
         stays = [Stay(*row) for row in rows]
+        mistaken = [each for each in changes if each.is_undoing and each.before and each.before != each.after]
+        for home in filter(None, map(find_present_home, mistaken)):
+            if home.household == commitment.came_from:
+                self._take_back(commitment, home)
+                return
+        if any(each.until is None for each in stays):
+            # They never lived here, so it is owed to those who do.
+            changes = [each for each in changes if each not in mistaken]
         owed = _find_owed(stays, {each.person_id for each in changes}, since=commitment.owed_since)
         changed = [each for each in changes if each.person_id in owed]
         staying = {each.person_id for each in stays if each.until is None} & owed
-        if not changed:
+        if not changed or (commitment.ended_at and commitment.change not in _DEPARTURES):
             return
         if not staying or commitment.ended_at or any(each.person_id in staying for each in changed):
             self.follow(commitment, changed)
@@ -151,20 +171,19 @@ class _Follower:
                 )
             return
         if commitment.ended_at is not None:
-            if commitment.change is CommitmentChange.DIED:
-                is_back = any(each.change is Change.DEATH_UNDONE for each in changes)
-            else:
-                is_back = self._uow.now - commitment.ended_at <= GRACE
-            if is_back:
+            has_died = commitment.change is CommitmentChange.DIED
+            if is_back(changes, has_died=has_died, away_for=self._uow.now - commitment.ended_at):
                 self._resume(commitment, homes[0])
         elif relocation.get_home(commitment) in homes:
             self._save(replace(commitment, change=None))
+        elif homes[0].household == commitment.came_from and any(each.is_undoing for each in changes):
+            self._take_back(commitment, homes[0])
         else:
             self._spread(commitment, homes if commitment.kind is Kind.VISIT else homes[:1], stays_too=False)
 
-    def hand_over(self, commitment: Commitment, home: Home) -> None:
+    def hand_over(self, commitment: Commitment, home: Home, *, is_undoing: bool = False) -> None:
         """Move a commitment, and tell whoever has to act."""
-        moved = relocation.relocate(commitment, home, today=self._today)
+        moved = relocation.relocate(commitment, home, today=self._today, is_undoing=is_undoing)
         self._save_or_merge(moved)
         self.news.tell_owner(CareNews.ARRIVED, moved)
         if home.grid != commitment.grid:
@@ -176,6 +195,16 @@ class _Follower:
             self.news.tell_helpers(CareNews.TASK_OFF, commitment, commitment.helpers)
         elif home.household != commitment.household:
             self.news.tell_helpers(CareNews.TASK_CHANGED, moved, moved.helpers)
+
+    def _take_back(self, commitment: Commitment, home: Home) -> None:
+        """Return a commitment that followed a mistaken move. A plan that was merged leaves its host's."""
+        if commitment.ended_at is None:
+            self.hand_over(commitment, home, is_undoing=True)
+        elif commitment.change is None:
+            for hosts in self._store.lock_visits(commitment.household or ""):
+                self._save(replace(hosts, change=CommitmentChange.HOUSEHOLD_CHANGED))
+                self.news.tell_owner(CareNews.HOUSEHOLD_CHANGED, hosts)
+            self.hand_over(relocation.resume(commitment), home, is_undoing=True)
 
     def _spread(self, commitment: Commitment, homes: Sequence[Home], *, stays_too: bool) -> None:
         """Move a commitment to the first home, and continue copies in the others."""

@@ -17,14 +17,16 @@ def get_home(commitment: Commitment) -> Home:
     return Home(community=commitment.community, grid=commitment.grid, household=commitment.household)
 
 
-def relocate(commitment: Commitment, home: Home, *, today: date) -> Commitment:
+def relocate(commitment: Commitment, home: Home, *, today: date, is_undoing: bool = False) -> Commitment:
     """Return a commitment at its new place.
 
     A team works only in its own community, so a task that leaves it has to be offered again.
     """
     moved = replace(commitment, **asdict(home), change=CommitmentChange.ARRIVED)
-    if home.household != commitment.household:
-        moved = replace(moved, moved_on=today)
+    if is_undoing and home.household == commitment.came_from:
+        moved = replace(moved, change=None, moved_on=None, came_from=None)
+    elif home.household != commitment.household:
+        moved = replace(moved, moved_on=today, came_from=commitment.household)
     if commitment.state is State.OFFERED and home.community != commitment.community:
         state = take_step(commitment, Step.RECALL)
         return replace(moved, state=state, team_id=None, task=None, organiser=None, helpers=())

@@ -9,14 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
-from chassis.data.sql import (
-    Condition,
-    Expression,
-    Query,
-    equals_any,
-    inline,
-    is_one_of,
-)
+from chassis.data.sql import Condition, Expression, Query, equals_any, inline, is_one_of
 from contracts.registry.views.privacy import HomeNote
 from contracts.registry.views.rounds import Doorstep, HouseholdDeath
 from contracts.vocabulary import Name
@@ -59,6 +52,7 @@ commitments = sa.Table(
     sa.Column("organiser", sa.UUID),
     sa.Column("agreement_id", sa.UUID),
     sa.Column("confidential", sa.Boolean, nullable=False),
+    sa.Column("came_from", sa.Text),
     sa.Column("moved_on", sa.Date),
     sa.Column("change", sa.Text),
 )

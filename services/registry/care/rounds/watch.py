@@ -11,6 +11,7 @@ from chassis.local_time import get_day_start, to_local_day
 from chassis.refusal import Invalid
 from contracts.registry.commands.watches import AgreeWatch
 from contracts.registry.events import WatchRole
+from contracts.registry.views.rounds import CommitmentChange
 from contracts.registry.views.rounds import CommitmentKind as Kind
 from contracts.registry.views.rounds import CommitmentState as State
 from contracts.registry.views.watches import WatchEnding
@@ -235,7 +236,11 @@ def lapse(commitment: Commitment, ending: WatchEnding, *, now: datetime) -> Comm
         commitment.state, Step.LAPSE, GuardInput(by=Actor.SYSTEM, kind=commitment.kind), kind=Trigger.TIMER
     )
     assert row is not None, "only a watch that goes on can lapse"
-    return set_ending(replace(commitment, state=row.target, ended_at=now, alarm_at=None), ending)
+    # The ending is encrypted, so `change` tells the nightly clean-up that this may still be undone.
+    cause = CommitmentChange.DIED if ending is WatchEnding.DIED else CommitmentChange.MOVED_AWAY
+    return set_ending(
+        replace(commitment, state=row.target, ended_at=now, alarm_at=None, change=cause), ending
+    )
 
 
 def restart(resumed: Commitment, *, ended_at: datetime, now: datetime) -> Commitment:

@@ -17,7 +17,7 @@ from contracts.registry.views.rounds import CommitmentState as State
 from contracts.registry.views.watches import WatchEnding
 from services.registry.care.rounds import relocation, residents, watch
 from services.registry.care.rounds.commitment import Commitment, Home
-from services.registry.care.rounds.following import GRACE
+from services.registry.care.rounds.following import is_back
 from services.registry.care.rounds.handlers import save
 from services.registry.care.rounds.news import Newsletter
 from services.registry.care.rounds.repository import Commitments, commitments
@@ -48,12 +48,13 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
     they_help = _row.helpers.has_any(sa.cast([str(each) for each in by_person], ARRAY(sa.Text)))
     for running in store.lock_selected(_RUNNING.where(is_theirs | they_help)):
         changed = [by_person[each] for each in watch.get_terms(running).neighbours if each in by_person]
-        followed = follow_person(_note_former_homes(running, changed), news, uow)
+        is_undoing = any(each.is_undoing for each in changes if each.person_id == running.person_id)
+        followed = follow_person(_note_former_homes(running, changed), news, uow, is_undoing=is_undoing)
         save(followed, uow)
         if followed.ended_at is None:
             _review_neighbours(followed, changed, news, uow)
     for ended in store.lock_selected(_ENDED.where(is_theirs)):
-        _resume(ended, news, uow)
+        _resume(ended, [each for each in changes if each.person_id == ended.person_id], news, uow)
     news.send()
 
 
@@ -66,7 +67,9 @@ def follow_buildings(transfers: Sequence[BuildingTransfer], uow: UnitOfWork) -> 
     news.send()
 
 
-def follow_person(running: Commitment, news: Newsletter, uow: UnitOfWork) -> Commitment:
+def follow_person(
+    running: Commitment, news: Newsletter, uow: UnitOfWork, *, is_undoing: bool = False
+) -> Commitment:
     """Return a watch at its person's present home, or ended if there is none; tell whom that concerns."""
     home = residents.find_person_home(uow.connection, running.person_id)
     if home is None:
@@ -76,7 +79,7 @@ def follow_person(running: Commitment, news: Newsletter, uow: UnitOfWork) -> Com
         return ended
     if home == relocation.get_home(running):
         return running
-    moved = _relocate(running, home, uow)
+    moved = _relocate(running, home, uow, is_undoing=is_undoing)
     news.tell_owner(CareNews.WATCH_ARRIVED if moved.state is State.OPEN else CareNews.ALARM_ARRIVED, moved)
     if home.grid != running.grid:
         news.tell_former_owner(running)
@@ -99,10 +102,10 @@ def remove_deleted_helper(person: DeletedPerson, uow: UnitOfWork) -> None:
         save(watch.remove_helpers(running, {person.person_id}), uow)
 
 
-def _relocate(commitment: Commitment, home: Home, uow: UnitOfWork) -> Commitment:
+def _relocate(commitment: Commitment, home: Home, uow: UnitOfWork, *, is_undoing: bool = False) -> Commitment:
     if home.household != commitment.household and commitment.person_id and commitment.household:
         commitment = _note_homes(commitment, {commitment.person_id: commitment.household})
-    return relocation.relocate(commitment, home, today=to_local_day(uow.now))
+    return relocation.relocate(commitment, home, today=to_local_day(uow.now), is_undoing=is_undoing)
 
 
 def _note_former_homes(running: Commitment, changes: Sequence[PersonChange]) -> Commitment:
@@ -126,13 +129,14 @@ def _review_neighbours(
             news.tell_owner(CareNews.ALARM_ARRIVED, running)
 
 
-def _resume(ended: Commitment, news: Newsletter, uow: UnitOfWork) -> None:
-    """Start a watch again, if a death or a recent departure ended it and the person is back."""
+def _resume(ended: Commitment, changes: Sequence[PersonChange], news: Newsletter, uow: UnitOfWork) -> None:
+    """Start a watch again, if a death or a departure ended it and the person is back."""
     ending, home = watch.get_terms(ended).ending, residents.find_person_home(uow.connection, ended.person_id)
-    is_recent = ended.ended_at is not None and uow.now - ended.ended_at <= GRACE
-    if home is None or not (ending is WatchEnding.DIED or (ending is WatchEnding.MOVED and is_recent)):
+    if home is None or ended.ended_at is None or ending not in {WatchEnding.DIED, WatchEnding.MOVED}:
         return
-    resumed = watch.restart(relocation.resume(ended), ended_at=ended.ended_at or uow.now, now=uow.now)
+    if not is_back(changes, has_died=ending is WatchEnding.DIED, away_for=uow.now - ended.ended_at):
+        return
+    resumed = watch.restart(relocation.resume(ended), ended_at=ended.ended_at, now=uow.now)
     if home != relocation.get_home(resumed):
         resumed = _relocate(resumed, home, uow)
     save(resumed, uow)

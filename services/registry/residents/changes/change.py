@@ -11,6 +11,8 @@ class Situation(msgspec.Struct, frozen=True):
 
     is_dead: bool
     home: Whereabouts | None
+    # It is what the undoing of a move has left.
+    is_restored: bool = False
 
     @property
     def status(self) -> PersonStatus:

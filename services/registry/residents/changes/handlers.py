@@ -6,6 +6,7 @@ from uuid import UUID
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
+from contracts.changes import Change
 from contracts.registry.events import PersonChanged
 from services.registry.hooks import APPLY_PERSON_CHANGES, PersonChange
 from services.registry.residents.changes import repository
@@ -56,7 +57,13 @@ def _apply_or_divide(person_ids: Sequence[UUID], database: Database) -> list[Exc
 
 def _apply(situations: dict[UUID, tuple[Situation, Situation]], uow: UnitOfWork) -> None:
     changes = [
-        PersonChange(person_id=person_id, change=change, before=before.home, after=after.home)
+        PersonChange(
+            person_id=person_id,
+            change=change,
+            before=before.home,
+            after=after.home,
+            is_undoing=after.is_restored or change is Change.DEATH_UNDONE,
+        )
         for person_id, (before, after) in situations.items()
         if (change := find_change(before, after)) is not None
     ]

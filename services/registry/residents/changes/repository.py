@@ -16,18 +16,21 @@ _WAIT = sa.text("SELECT pg_advisory_xact_lock(hashtext('person_change'))")
 # The queue and the register are read by one statement, so a write that it does not see stays in the queue.
 _TAKE = sa.text("""
 WITH taken AS (
-    DELETE FROM person_change WHERE person_id = ANY(:ids) RETURNING position, person_id, household, was_dead
+    DELETE FROM person_change WHERE person_id = ANY(:ids) RETURNING *
 ), former AS (
     SELECT person_id, min(position) AS position,
         (array_agg(was_dead ORDER BY position) FILTER (WHERE was_dead IS NOT NULL))[1] AS was_dead,
-        array_agg(household ORDER BY position) FILTER (WHERE was_dead IS NULL) AS homes
+        array_agg(household ORDER BY position) FILTER (WHERE was_dead IS NULL) AS homes,
+        (array_agg(is_undone ORDER BY position DESC))[1] AS is_undone
     FROM taken GROUP BY person_id
 )
 SELECT f.person_id, coalesce(was_dead, died_on IS NOT NULL) AS was_dead, died_on IS NOT NULL AS is_dead,
-    CASE WHEN homes IS NULL THEN r.household ELSE homes[1] END AS former_home, r.household AS home
+    CASE WHEN homes IS NULL THEN r.household ELSE homes[1] END AS former_home, r.household AS home,
+    is_undone
 FROM former f JOIN person p ON p.person_id = f.person_id
 LEFT JOIN residence r ON r.person_id = f.person_id AND r.valid_to IS NULL ORDER BY f.position
 """)
+_MARK_UNDONE = sa.text("UPDATE person_change SET is_undone = true WHERE person_id = :id")
 _HOMES = sa.text("""
 SELECT code, place_above(code, 'grid'), place_above(code, 'community'), place_above(code, 'building')
 FROM place WHERE code = ANY(:codes)
@@ -41,6 +44,11 @@ ON CONFLICT (person_id) DO UPDATE SET emitted = person_sequence.emitted + 1 RETU
 def list_queued(connection: Connection) -> list[UUID]:
     """Return the persons whose changes are waiting, longest first."""
     return list(connection.scalars(_QUEUED))
+
+
+def mark_undone(connection: Connection, person_id: UUID) -> None:
+    """Note that the move which has just been written takes back a mistaken one."""
+    connection.execute(_MARK_UNDONE, {"id": person_id})
 
 
 def wait_for_queue(connection: Connection) -> None:
@@ -61,7 +69,7 @@ def take(connection: Connection, person_ids: Collection[UUID]) -> dict[UUID, tup
     return {
         row.person_id: (
             Situation(row.was_dead, homes.get(row.former_home)),
-            Situation(row.is_dead, homes.get(row.home)),
+            Situation(row.is_dead, homes.get(row.home), row.is_undone),
         )
         for row in rows
     }

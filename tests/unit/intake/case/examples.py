@@ -110,6 +110,12 @@ _FIELDS: dict[Step, dict[str, Any]] = {
     Step.RETURN_TO_WINDOW: _APPLICATION
     | _DEAD
     | {"proceeding": replace(_APPLICATION["proceeding"], waits_until=NOW.date())},
+    Step.RESUME_WAIT: _APPLICATION
+    | {
+        "proceeding": CaseProceeding(
+            application=Application(item=ITEM, taken_on=NOW.date(), missing=ITEM.papers, to_check=True)
+        )
+    },
     Step.VOID_CERTIFICATE: _APPLICATION,
     Step.OPEN_MEDIATION: _DISPUTE,
     Step.RECORD_MEDIATION_MEETING: _DISPUTE,

@@ -25,7 +25,7 @@ from services.intake.case.steps import (
     triage,
 )
 from services.intake.case.steps.merging import SupportedCase
-from services.intake.changes.steps import return_to_window
+from services.intake.changes.steps import resume_wait, return_to_window
 from services.intake.danger.steps import confirm, dismiss
 from services.intake.proceedings.application.steps import Destination, discontinue, supply
 from services.intake.proceedings.mediation.steps import mediate_at_door
@@ -226,6 +226,7 @@ MOVES: dict[Step, Move] = {
     Step.DISMISS_DANGER: lambda life: dismiss(life.case, a_dismissal(), DISPATCHER, None, now=life.clock),
     Step.GIVE_UP: gave_up,
     Step.RETURN_TO_WINDOW: lambda life: return_to_window(life.case, now=life.clock),
+    Step.RESUME_WAIT: lambda life: resume_wait(life.case, (), now=life.clock),
     Step.DISCONTINUE: lambda life: discontinue(
         life.case, SupplyPapers(command_id=an_id("papers"), case_id=life.case.case_id), CLERK, now=life.clock
     ),

@@ -34,7 +34,7 @@ from services.intake.case.steps import (
 from services.intake.case.steps.merging import SupportedCase, merge, support
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.case.steps.splitting import split
-from services.intake.changes.steps import return_to_window
+from services.intake.changes.steps import resume_wait, return_to_window
 from services.intake.danger.steps import confirm, dismiss, time_out
 from services.intake.proceedings.application.steps import Destination, supply
 from services.intake.proceedings.common.conclusion import conclude
@@ -234,6 +234,8 @@ def a_limit_passes(case: Case, step: Step) -> None:
         archiving.archive_if_due(case, (), salt=bytes(32), now=LATER)
     elif step is Step.RETURN_TO_WINDOW:
         return_to_window(case, now=LATER)
+    elif step is Step.RESUME_WAIT:
+        resume_wait(case, (), now=LATER)
     elif step is Step.REOPEN:
         return_visit.resume_incident(case, "仍未恢复", now=LATER)
     elif step is Step.CONFIRM_DANGER:
