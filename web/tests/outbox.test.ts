@@ -162,6 +162,16 @@ test('a double tap makes one report', async () => {
   expect(server.received).toHaveLength(1)
 })
 
+test('two requests without a form wait side by side, unless they are the same', async () => {
+  const server = fakeServer(offline)
+  const page = await openPage()
+  for (const text of ['a leak', 'a leak', 'a smell']) await page.report(text, { draft: undefined })
+  server.handler = accept
+  server.received.length = 0
+  await page.flushOutbox()
+  expect(server.received.map(({ body }) => body)).toMatchObject([{ text: 'a leak' }, { text: 'a smell' }])
+})
+
 test('a photo is sent once, before its report, and then deleted from the device', async () => {
   const server = fakeServer(request => (request.path === '/media' ? accept(request) : offline()))
   const page = await openPage()

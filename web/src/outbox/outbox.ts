@@ -102,13 +102,11 @@ export function enqueue(submission: Request): Promise<void> {
 /** Save a request with its files and follow-ups. It replaces the entry that it corrects; a duplicate is dropped. */
 async function storeSubmission(submission: Request, key: string, form: FormSnapshot | null): Promise<void> {
   if (!owner) throw new Error('nobody is signed in')
-  const earlier = form
-    ? await store.loadEntry(key)
-    : waiting.value.find(({ path, body }) => path === submission.path && body.household === submission.body.household)
+  const earlier = form ? await store.loadEntry(key) : waiting.value.find(each => isSameRequest(each, submission))
   const corrected = earlier?.state === 'refused' ? earlier : undefined
   // Another tab may have submitted the same draft already.
   const isKeyTaken = !!earlier && !corrected
-  const isDuplicate = isKeyTaken && hasSameValues(earlier.form, form)
+  const isDuplicate = isKeyTaken && isSame(earlier.form?.said, form?.said)
   if (!isDuplicate) {
     const entry = {
       ...createEntry(submission, owner, isKeyTaken ? uuid() : key, form),
@@ -145,8 +143,10 @@ function submissionTimes({ times = {} }: Request, corrected: Entry | undefined):
   return Object.fromEntries(Object.entries(times).map(([field, at]) => [field, Math.min(at, latestAllowed)]))
 }
 
-const hasSameValues = (one: FormSnapshot | null, other: FormSnapshot | null): boolean =>
-  JSON.stringify(one?.said) === JSON.stringify(other?.said)
+const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other)
+
+const isSameRequest = ({ path, body, attachments }: Entry, request: Request): boolean =>
+  isSame([path, body, attachments.map(({ key }) => key).join()], [request.path, request.body, fileKeys(request)])
 
 /** Set an entry's attachments. Return the entry with any separate video entries, and the file contents to store. */
 function attachFiles(
@@ -193,11 +193,11 @@ export async function resumeEntry({ key, form }: Entry): Promise<void> {
 /** Resume an entry whose correction form was closed without changes. */
 export function resumeIfUnchanged(key: string, form: FormSnapshot): void {
   const entry = entries.value.find(each => each.key === key)
-  if (entry?.form && !entry.problem && hasSameValues(entry.form, form) && fileKeys(entry.form) === fileKeys(form))
+  if (entry?.form && !entry.problem && isSame(entry.form.said, form.said) && fileKeys(entry.form) === fileKeys(form))
     void resumeEntry(entry)
 }
 
-const fileKeys = ({ shots }: FormSnapshot): string =>
+const fileKeys = ({ shots = {} }: Pick<Request, 'shots'>): string =>
   Object.values(shots)
     .flat()
     .map(({ key }) => key)
