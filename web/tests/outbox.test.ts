@@ -165,7 +165,7 @@ test('a double tap makes one report', async () => {
 test('two requests without a form wait side by side, unless they are the same', async () => {
   const server = fakeServer(offline)
   const page = await openPage()
-  for (const text of ['a leak', 'a leak', 'a smell']) await page.report(text, { draft: undefined })
+  for (const text of ['a leak', 'a leak', 'a smell']) await page.report(text)
   server.handler = accept
   server.received.length = 0
   await page.flushOutbox()

@@ -4,7 +4,6 @@ import Deletion from '../src/signin/guest/Deletion.vue'
 import SignIn from '../src/signin/SignIn.vue'
 import { openAs } from './pages'
 import { refusal } from './server'
-import { waitUntil } from './waiting'
 
 const ACCEPT = '/sessions/provider/accept'
 
