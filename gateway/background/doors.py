@@ -1,7 +1,7 @@
 """Gives applications the address to which their applicants have moved, which no event may carry."""
 
 from contracts.intake.application_queries import ListMovedApplicants, NoteApplicantHomes
-from contracts.registry.queries.reference import FindHomes
+from contracts.registry.queries.reference import LocateHomes
 from gateway.app_services import Rpc
 from gateway.background.eraser import ask_as_system
 
@@ -9,4 +9,4 @@ from gateway.background.eraser import ask_as_system
 def copy_doors(rpc: Rpc) -> None:
     """Give intake the homes that it lacks. Raises: the errors of RPC if a service does not answer."""
     if moved := ask_as_system(rpc, ListMovedApplicants()):
-        ask_as_system(rpc, NoteApplicantHomes(homes=ask_as_system(rpc, FindHomes(person_ids=moved))))
+        ask_as_system(rpc, NoteApplicantHomes(homes=ask_as_system(rpc, LocateHomes(person_ids=moved))))

@@ -60,10 +60,10 @@ class FindGrid(RegistryQuery[GridFound]):
     building: Code | None = None
 
 
-class FindHomes(RegistryQuery[dict[UUID, ChosenPlace]]):
+class LocateHomes(RegistryQuery[dict[UUID, ChosenPlace]]):
     """The present homes of those of these persons who live in the district. Only the system may ask."""
 
-    method: ClassVar[str] = "find_homes"
+    method: ClassVar[str] = "locate_homes"
     person_ids: tuple[UUID, ...]
 
 

@@ -11,7 +11,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_anyone, answer_system
 from contracts.registry.events import Tier
-from contracts.registry.queries.reference import FindGrid, FindHomes, LocatePlaces, NamePlaces
+from contracts.registry.queries.reference import FindGrid, LocateHomes, LocatePlaces, NamePlaces
 from contracts.registry.views.reference import GridFound, PlacePath
 from contracts.vocabulary import Building, ChosenPlace, Point, Role
 from services.distance import measure_distance_m
@@ -49,7 +49,7 @@ def find_grid(database: Database, principal: Principal, query: FindGrid) -> Grid
         return GridFound(grid=found)
 
 
-def find_homes(database: Database, _context: Context, query: FindHomes) -> dict[UUID, ChosenPlace]:
+def locate_homes(database: Database, _context: Context, query: LocateHomes) -> dict[UUID, ChosenPlace]:
     """Return the homes of these persons, as places of their cases."""
     with database.reading() as connection:
         homes = connection.execute(_HOMES, {"ids": list(query.person_ids)}).all()
@@ -145,7 +145,7 @@ def _get_position(place: Place) -> Point | None:
 
 QUERIES = (
     answer(FindGrid, find_grid),
-    answer_system(FindHomes, find_homes),
+    answer_system(LocateHomes, locate_homes),
     answer(LocatePlaces, locate_places),
     answer_anyone(NamePlaces, name_places),
 )
