@@ -8,7 +8,8 @@ down_revision = "0106"
 MARK = """
 UPDATE person SET is_named_elsewhere = true WHERE person_id IN (
     SELECT person_id FROM import_entry WHERE is_in_case
-    UNION SELECT person_id FROM reveal WHERE reason ^@ '选举中记录或公布姓名' OR reason ^@ '办理事项 '
+    UNION SELECT person_id FROM reveal
+    WHERE reason ^@ ANY(ARRAY['选举中记录或公布姓名', '居民代表名册或会议签到', '办理事项 '])
 )
 """
 

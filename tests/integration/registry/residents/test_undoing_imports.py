@@ -254,9 +254,17 @@ def test_whom_a_check_has_found_not_at_home_stays(estate: Database) -> None:
     assert kept(estate, import_id) == [("安*", KeptReason.VISITED)]
 
 
-def test_whom_a_case_named_before_the_upgrade_stays(estate: Database) -> None:
+@pytest.mark.parametrize("reason", [None, "居民代表名册或会议签到", "选举中记录或公布姓名 naming somebody"])
+def test_whom_a_case_a_seat_or_an_election_named_before_the_upgrade_stays(
+    estate: Database, reason: str | None
+) -> None:
     import_id = imported(estate, a_row(0))
-    execute(estate, "UPDATE import_entry SET is_in_case = true")
+    with estate.engine.begin() as connection:
+        person_id = connection.scalar(sa.text("SELECT person_id FROM person"))
+        if reason:
+            log_reveal(connection, person_id=person_id, revealed_to="clerk", fields=["name"], reason=reason)
+        else:
+            connection.execute(sa.text("UPDATE import_entry SET is_in_case = true"))
     run_again(estate, "services.registry.migrations.versions.0107_named_persons")
     assert kept(estate, import_id) == [("安*", KeptReason.IN_USE)]
 
