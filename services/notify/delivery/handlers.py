@@ -39,6 +39,8 @@ _IDS = UUID("5c1f6f0a-3a52-4b8e-9d63-0f0c8a8f2f10")
 DAILY = "daily"
 # More would not fit into a message of WeCom.
 _LISTED_REMINDERS = 10
+# These send only an approved template, which cannot speak for a reminder of another kind.
+_BY_TEMPLATE = frozenset({DeliveryChannel.SMS, DeliveryChannel.WECHAT})
 
 
 def save_reach(event: ReachChanged, uow: UnitOfWork) -> None:
@@ -135,7 +137,8 @@ def _build_notices(
         if kind is Kind.OPTIONAL and each.preference.daily:
             daily[each.person].append(notice)
         elif each.template in ORDER_REMINDERS:
-            reminders[each.person, each.is_repeat, notice.secret_since].append(notice)
+            template = each.template if _BY_TEMPLATE.intersection(each.reached_by) else None
+            reminders[each.person, each.is_repeat, notice.secret_since, template].append(notice)
         else:
             yield notice
     for notices in reminders.values():
@@ -179,7 +182,7 @@ def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
 
 
 def _combine_reminders(notices: list[Notice]) -> Notice:
-    """Combine reminders under the gravest one, whose template the channels have approved already."""
+    """Combine reminders under the gravest one."""
     listed = sorted(notices, key=lambda each: (ORDER_REMINDERS.index(each.template), each.notice_id))
     first, count = listed[0], len(listed)
     alike = len({each.number for each in listed if each.template == first.template})

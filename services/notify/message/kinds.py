@@ -176,7 +176,7 @@ KINDS: dict[AnyTemplate, Kind] = {
     MatterTemplate.MEDIATION_BROKEN: Kind.OPTIONAL,
 }
 
-# A unit's staff are sent these as one message, under the first template that it contains.
+# A unit's staff are sent these together, the gravest first.
 ORDER_REMINDERS = (
     Template.ORDER_OVERDUE,
     Template.ORDER_OFFERED_AGAIN,

@@ -357,7 +357,7 @@ def test_reminders_of_orders_are_sent_as_one_and_a_danger_does_not_wait(
     database: Database, at: Clock
 ) -> None:
     hear(database, *(("registry", each) for each in ACCOUNTS))
-    reach(database, OFFICER, WECHAT, SMS)
+    reach(database, OFFICER, DeliveryChannel.WECOM)
     remind(database, dispatch.WorkOrderCardShown, 1, card=Card.YELLOW, party="CGJ")
     with database.engine.begin() as connection:
         connection.execute(sa.text("UPDATE cell_clock SET ahead = ahead + interval '30 s'"))
@@ -371,9 +371,20 @@ def test_reminders_of_orders_are_sent_as_one_and_a_danger_does_not_wait(
     _, one = handed_over(database)
     assert (one.template, one.mandatory, one.path) == ("order.overdue", True, "/orders")
     assert [line[:2] for line in one.text_zh.splitlines()] == ["3条", "红牌", "催签", "黄牌"]
+
+
+def test_a_text_message_stands_only_for_reminders_of_its_own_template(database: Database, at: Clock) -> None:
+    hear(database, *(("registry", each) for each in ACCOUNTS))
+    reach(database, OFFICER, WECHAT, SMS)
+    for number in (1, 2):
+        remind(database, dispatch.WorkOrderCardShown, number, card=Card.RED, party="CGJ")
+    remind(database, dispatch.WorkOrderOfferedAgain, 3)
+    at("12:02")
+    first = handed_over(database)
+    assert sorted(each.template for each in first) == ["order.offered_again", "order.overdue"]
     at("12:19")
-    _, _, repeat = handed_over(database)
-    assert (repeat.notice_id, repeat.channels) == (one.notice_id, (SMS,))
+    repeats = {(each.notice_id, each.channels) for each in handed_over(database)[2:]}
+    assert repeats == {(each.notice_id, (SMS,)) for each in first}
 
 
 def test_the_centre_has_one_unread_reminder_for_each_unit(database: Database) -> None:
