@@ -1,5 +1,7 @@
 """Event handlers that copy registry's reference data into the mirror."""
 
+from operator import attrgetter
+
 import msgspec
 
 from chassis.data.unit_of_work import UnitOfWork
@@ -29,7 +31,8 @@ from services.staff_names import SealedStaff
 
 
 def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
-    """Save the latest definition of a place."""
+    """Save the latest definition of a place, and whether it has ever had another parent."""
+    earlier = uow.store(PlaceStore).get(event.code)
     place = Place(
         code=event.code,
         tier=event.tier,
@@ -38,6 +41,7 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
         valid_to=event.valid_to,
         street=event.street or None,
         number=event.number or None,
+        has_moved=earlier is not None and (earlier.has_moved or earlier.parent != event.parent),
     )
     uow.store(PlaceStore).put(place.code, place)
 
@@ -103,7 +107,7 @@ def mirror_hours(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
 
 
 EVENTS = (
-    on(PlaceDefined, mirror_place),
+    on(PlaceDefined, mirror_place, loads=((PlaceStore, attrgetter("code")),)),
     on(LocalStaffChanged, mirror_staff),
     on(ReorganisationInForce, mirror_reorganisation),
     on(CategoryDefined, mirror_category),

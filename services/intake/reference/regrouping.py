@@ -17,19 +17,19 @@ from services.intake.reference.changes import GridChange, find_community_on
 # Gives a row of `cases` its `home_grid` and `home_community`, if its building has gone to another grid.
 WITH_HOMES = """
 LEFT JOIN (
-    SELECT house.code AS house, home.code AS home_grid, home.parent AS home_community
-    FROM places AS house JOIN places AS home ON home.code = house.parent WHERE house.tier = 'building'
+    SELECT code AS house, parent AS home_grid FROM places WHERE tier = 'building' AND has_moved
 ) AS homes ON house = coalesce(building ->> 'code', watch_building) AND home_grid <> grid
+LEFT JOIN (SELECT code AS home, parent AS home_community FROM places) AS above ON home = home_grid
 """
-# The community for which such a row counts. It needs `Regrouping.params`.
-COUNTED_COMMUNITY = (
-    "coalesce(CAST(:regrouped AS jsonb) ->> coalesce(home_grid, grid), home_community, community)"
-)
+# The community for which such a row counts. It needs `Regrouping.params`. If there is nothing to regroup, a
+# statement that is planned for them reads only `community`, and drops the join.
+COUNTED_COMMUNITY = """CASE WHEN CAST(:regrouped AS jsonb) IS NULL THEN community
+ELSE coalesce(CAST(:regrouped AS jsonb) ->> coalesce(home_grid, grid), home_community, community) END"""
 # One short row, which is also the key of the cache. Only reorganisations and cuts need the grids.
 _HISTORY = sa.text("""
 SELECT CAST(json_agg(grid_change ORDER BY day, grid) AS text), CASE WHEN count(*) > 0 OR :is_cut THEN (
     SELECT CAST(json_object_agg(code, parent) AS text) FROM places WHERE tier = 'grid'
-) END FROM grid_change
+) END, EXISTS (SELECT FROM places WHERE has_moved) FROM grid_change
 """)
 _IN_COMMUNITY = sa.text(f"SELECT case_id FROM cases {WITH_HOMES} WHERE {COUNTED_COMMUNITY} = :counted_for")  # noqa: S608
 
@@ -44,11 +44,12 @@ class Regrouping(NamedTuple):
     redrawn: frozenset[str]
     communities: Mapping[str, str]
     successors: Mapping[str, str]
+    has_moves: bool = False
 
     @property
-    def params(self) -> dict[str, str]:
+    def params(self) -> dict[str, str | None]:
         """The parameter of `COUNTED_COMMUNITY`."""
-        return {"regrouped": json.dumps(self.communities)}
+        return {"regrouped": json.dumps(self.communities) if self.communities or self.has_moves else None}
 
     def list_grids(self, community: str) -> list[str]:
         """Return the grids that count for a redrawn community."""
@@ -76,8 +77,8 @@ def _look_up(codes: Mapping[str, str], key: Expression, *, otherwise: Expression
 
 def load_regrouping(connection: Connection, *, on: date | None = None) -> Regrouping:
     """Return today's places; or else every grid by itself, in the community that it had `on` a day."""
-    changes, parents = connection.execute(_HISTORY, {"is_cut": on is not None}).one()
-    return _regroup(changes or "[]", parents or "{}", on)
+    changes, parents, has_moves = connection.execute(_HISTORY, {"is_cut": on is not None}).one()
+    return _regroup(changes or "[]", parents or "{}", on)._replace(has_moves=has_moves)
 
 
 @lru_cache(maxsize=8)

@@ -30,6 +30,7 @@ places = sa.Table(
     sa.Column("valid_to", sa.Date),
     sa.Column("street", sa.Text),
     sa.Column("number", sa.Text),
+    sa.Column("has_moved", sa.Boolean, nullable=False, server_default=sa.false()),
 )
 
 local_staff = sa.Table(
@@ -81,7 +82,7 @@ grid_change = sa.Table(
 # In the order of a place's fields.
 _PLACES = (
     "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, above.parent, "
-    "place.street, place.number, own.sealed_names, parents.sealed_names "
+    "place.street, place.number, place.has_moved, own.sealed_names, parents.sealed_names "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
     "LEFT JOIN local_staff AS own ON own.code = place.code "
     "LEFT JOIN local_staff AS parents ON parents.code = place.parent "

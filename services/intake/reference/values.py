@@ -42,6 +42,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     above: str | None = None
     street: str | None = None
     number: str | None = None
+    has_moved: bool = False
     staff: tuple[str, ...] = ()
 
     def as_grid(self, day: date) -> Grid | None:

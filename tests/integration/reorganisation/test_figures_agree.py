@@ -5,21 +5,26 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
+import sqlalchemy as sa
 from qiaotou_verifier.check import verify
 
 from chassis.crypto.signing import SigningKey
+from chassis.data.sql import execute_unprepared
 from chassis.local_time import get_day_start
 from contracts.intake import queries
 from contracts.intake.commands.cases import ArchiveCase, SettleOnSpot
 from contracts.intake.table import GetTablePage
 from contracts.vocabulary import Building, ChosenPlace, Name
 from services.intake.archive.keeping import append_all_seals
+from services.intake.case.queries.workload import _COUNTED
 from services.intake.changes.places import follow_buildings
 from services.intake.figures.moved_buildings import MovedBuildings
 from services.intake.figures.projection import project_all
 from services.intake.figures.reads import Period
 from services.intake.publication.writing import publish
+from services.intake.reference.regrouping import load_regrouping
 from tests.integration.reorganisation.town import FIRST_DAY, Town, community, grid, plan
+from tests.support.migrations import run_again
 
 KEY = SigningKey("11" * 32, district="140303")
 # Each building has so many finished cases. Every grid of these also has an open one.
@@ -160,3 +165,19 @@ def test_a_community_does_not_read_the_finished_cases_that_have_come_to_count_fo
     live_through(town, [plan(moved={"east-2": "north"})])
     behind = GetTablePage(figure="reported", scope="community", group="north")
     assert [town.ask(behind, each).total for each in ("dispatcher", "clerk-north")] == [5, 1]
+
+
+def test_a_building_that_moved_before_the_upgrade_takes_its_finished_cases_along(town):
+    live_through(town, [BUILDING])
+    with town.databases["intake"].engine.begin() as connection:
+        connection.exec_driver_sql("UPDATE places SET has_moved = false")
+    run_again(town.databases["intake"], "services.intake.migrations.versions.0093_moved_places")
+    assert town.rows("intake", "SELECT code FROM places WHERE has_moved") == [("east-1b",)]
+
+
+def test_the_workload_reads_no_places_where_nothing_has_moved(town):
+    with town.databases["intake"].reading() as connection:
+        params = dict.fromkeys(("since", "until", "now"), get_day_start(FIRST_DAY)) | {"handled": ["x"]}
+        explain = sa.text(f"EXPLAIN {_COUNTED.text}")
+        steps = execute_unprepared(connection, explain, params | load_regrouping(connection).params)
+        assert "places" not in " ".join(steps.scalars())
