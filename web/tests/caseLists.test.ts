@@ -42,6 +42,14 @@ test('a view is saved without its search words', async () => {
   expect([saved.path, saved.body]).toEqual(['/me/filters/lamps', { list: 'table', parameters: { category: '0202' } }])
 })
 
+test.each([
+  ['clerk', true],
+  ['dispatcher', false],
+] as const)('the list behind a figure tells a %s whether it may be shorter', (role, isTold) => {
+  showCasesWith({ figure: 'reported', scope: 'community', group: 'c01' })
+  expect(openAs(role, CaseTable, {}, TABLE).page.textContent.includes('可能少于统计数')).toBe(isTold)
+})
+
 test('a saved view is applied and deleted', async () => {
   const items = [{ name: 'lamps', list: 'table', parameters: { category: '0202' } }]
   const { page, received } = openTable({}, { '/me/filters': { items } })

@@ -3,6 +3,7 @@ import { X } from '@lucide/vue'
 import { computed } from 'vue'
 import { figureWords, type FigureName } from '../../district/figures'
 import { nameOfCode } from '../../district/names'
+import { hasRole } from '../../session/session'
 import { words } from '../../words/words'
 import { WITHOUT_WORDS, type PartialFilters, type TableFilters } from './address'
 import { mergeFilters } from './filterState'
@@ -52,6 +53,7 @@ const formula = computed(() => {
       <X />
     </button>
     <span class="soft">{{ formula }}</span>
+    <span v-if="filters.figure && (hasRole('clerk') || hasRole('committee'))" class="soft">{{ t.onlyReadable }}</span>
   </p>
 </template>
 

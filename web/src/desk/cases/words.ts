@@ -26,6 +26,7 @@ const zh = {
   related: (cases: number): string => `另列${cases}件相关案件，逐件勾选后才会处理或导出`,
   nothing: '没有符合条件的结果。换个说法，或减少条件。姓名、电话、备注和处置结果不在搜索范围内。',
   ended: (community: string): string => `${community}已撤销`,
+  onlyReadable: '这里只列出你有权查看的案件，可能少于统计数。例如，网格或楼栋划入前已办结的案件，请向区指导中心查询。',
   elsewhere: '这里只有本社区的案件。其他社区的，请打电话向区指导中心或热线查询。',
   noneHandedOver: '没有符合条件的交接案件。同事交接过来的，会列在这里，直到归档或再交给别人。',
   confidential: '保密',
@@ -120,6 +121,8 @@ const en: typeof zh = {
   related: cases => `${count(cases)} related: tick each one to act on it or export it`,
   nothing: 'Nothing matches. Try other words, or fewer filters. Names, phones, notes and results are not searched.',
   ended: community => `${community} has ended`,
+  onlyReadable:
+    'The figure may count more than you may read, such as cases finished before their grid or building came to you. Ask the guidance centre for those.',
   elsewhere: 'Only your community’s cases are here. For any other, ring the guidance centre or the hotline.',
   noneHandedOver:
     'No such case has been handed over to you. Those that colleagues hand over stay here until they are archived or handed on.',
