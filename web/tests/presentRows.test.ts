@@ -1,10 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { h, ref, type SetupContext } from 'vue'
 import Accounts from '../src/desk/accounts/Accounts.vue'
+import Allowances from '../src/desk/announcements/Allowances.vue'
 import { useChosenRow } from '../src/desk/chosenRow'
+import { within } from './controls'
 import { mount, newPage } from './pages'
 import { fakeServer, json } from './server'
-import { waitFor } from './waiting'
+import { waitFor, waitUntil } from './waiting'
 
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: object, { slots }: SetupContext) => h('div', slots.default!()),
@@ -31,4 +33,22 @@ test('a chosen row follows its list, and stays as it last was when it leaves', (
     rows.value = next
     expect(chosen.value?.text).toBe('new')
   }
+})
+
+test('an allowance that is opened again before its list has caught up follows the list', async () => {
+  const listed = (texts: number) => json({ items: [{ community: 'c01', used: 0, monthly_texts: texts }] })
+  const server = fakeServer(() => listed(100))
+  const page = newPage()
+  mount(page, Allowances)
+  const open = async () => (await waitUntil(() => page.querySelector<HTMLElement>('p > button'))).click()
+  await open()
+  await waitUntil(() => page.querySelector('form'))
+  const slow = Promise.withResolvers<Response>()
+  server.handler = ({ method }) => (method === 'POST' ? json({}) : slow.promise)
+  await within(page).submit()
+  await waitUntil(() => !page.querySelector('form'))
+  await open()
+  await waitUntil(() => page.querySelector('form'))
+  slow.resolve(listed(200))
+  await waitFor(() => expect(page.querySelector('input')!.value).toBe('200'))
 })

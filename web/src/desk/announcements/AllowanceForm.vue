@@ -10,7 +10,7 @@ const { allowance } = defineProps<{ allowance: TextAllowance }>()
 const emit = defineEmits<{ saved: [] }>()
 const form = useForm({
   draft: `text-allowance ${allowance.community}`,
-  initial: { monthly_texts: allowance.monthly_texts },
+  initial: () => ({ monthly_texts: allowance.monthly_texts }),
 })
 
 async function save() {

@@ -1,20 +1,19 @@
 <script setup lang="ts">
-import { shallowRef } from 'vue'
 import { useQuery } from '../../api/query'
-import type { TextAllowance } from '../../api/types'
 import { nameOfCode } from '../../district/names'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
+import { useChosenRow } from '../chosenRow'
 import AllowanceForm from './AllowanceForm.vue'
 import { t } from './words'
 
 // Each community's text messages of this month.
 
 const allowancesQuery = useQuery(() => '/announcements/allowances', { skipRefreshAll: true })
-const editing = shallowRef<TextAllowance | null>(null)
+const editing = useChosenRow(() => allowancesQuery.data.value?.items, 'community')
 
 function onSaved() {
-  editing.value = null
+  editing.value = undefined
   void allowancesQuery.refresh()
 }
 </script>
@@ -32,7 +31,7 @@ function onSaved() {
     <Sheet
       :model-value="!!editing"
       :title="editing ? nameOfCode(editing.community) : t.allowances"
-      @update:model-value="editing = null"
+      @update:model-value="editing = undefined"
     >
       <AllowanceForm v-if="editing" :allowance="editing" @saved="onSaved" />
     </Sheet>

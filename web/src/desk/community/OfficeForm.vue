@@ -9,8 +9,11 @@ import { t } from './words'
 
 const { office } = defineProps<{ office: PublicOffice }>()
 const emit = defineEmits<{ saved: [] }>()
-const { code, number, hours, location } = office
-const form = useForm({ draft: `office ${code}`, initial: { number, hours, location } })
+const { code } = office
+const form = useForm({
+  draft: `office ${code}`,
+  initial: () => ({ number: office.number, hours: office.hours, location: office.location }),
+})
 const { values } = form
 
 async function save() {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { PublicOffice } from '../../api/types'
@@ -7,6 +7,7 @@ import { t as officeWords } from '../../district/offices/words'
 import { hasRole } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
 import { localized } from '../../words/words'
+import { useChosenRow } from '../chosenRow'
 import OfficeForm from './OfficeForm.vue'
 import { t } from './words'
 
@@ -14,12 +15,12 @@ import { t } from './words'
 const props = defineProps<{ community: string }>()
 const { data, refresh } = useQuery(() => url('/offices/{code}', { code: props.community }), { skipRefreshAll: true })
 const offices = computed(() => (data.value ? [data.value.centre, ...data.value.grids] : []))
-const editedOffice = ref<PublicOffice | null>(null)
+const editedOffice = useChosenRow(() => offices.value, 'code')
 const officeTitle = ({ code, name }: PublicOffice): string =>
   code === props.community ? officeWords.centre : localized(name)
 
 function onSaved() {
-  editedOffice.value = null
+  editedOffice.value = undefined
   void refresh()
 }
 </script>
@@ -44,7 +45,7 @@ function onSaved() {
     <Sheet
       :model-value="!!editedOffice"
       :title="editedOffice ? officeTitle(editedOffice) : ''"
-      @update:model-value="editedOffice = null"
+      @update:model-value="editedOffice = undefined"
     >
       <OfficeForm v-if="editedOffice" :office="editedOffice" @saved="onSaved" />
     </Sheet>
