@@ -201,9 +201,14 @@ kinds:
   - rules: [registry.noted_caller]
     zh: "未登记来电人的姓名和电话，以及访客的手机号（从最近一次登录算起）：用于联系和回访。"
     en: "Names and numbers of unregistered callers, and guests' numbers from their last sign-in, to call back."
-  - rules: [registry.commitment where kind = 'watch', notify.message where template ^@ 'watch.']
+  - rules:
+      - registry.commitment where kind = 'watch' AND coalesce(change, '') NOT IN ('died', 'moved_away')
+      - notify.message where template ^@ 'watch.'
     zh: "已结束的邻里守望约定，以及守望提醒：供亲属查询。"
     en: "Neighbours' watches that have ended, and alerts about watches, in case relatives ask."
+  - rules: [registry.commitment where kind = 'watch']
+    zh: "因去世或迁出而结束的邻里守望约定：登记有误时可以恢复。"
+    en: "Neighbours' watches that a death or a departure has ended, to resume them if that was a mistake."
   - rules: [registry.delivery]
     zh: "短信和邮件的发送记录，不含号码和地址：用于核对账单。"
     en: "That a text message or e-mail was sent, without number or address, to check bills."
