@@ -138,6 +138,13 @@ async function sendFilesAgain(key: string): Promise<void> {
   if (entry) await deliver(entry)
 }
 
+let findPlace: ((entry: Entry) => Promise<void>) | undefined
+
+/** Set what is done with a report without a place, just before it is first sent. */
+export function setPlaceFinder(finder: typeof findPlace): void {
+  findPlace = finder
+}
+
 /** Upload an entry's files and freeze its request body, so that every retry and tab sends the same one. */
 async function prepare(key: string): Promise<Entry | undefined> {
   let entry = await store.loadEntry(key)
@@ -150,9 +157,7 @@ async function prepare(key: string): Promise<Entry | undefined> {
     }))
     if (!entry) return undefined
   }
-  // A script that cannot be loaded must not hold up a report.
-  if (entry?.form?.said.grid === null && !entry.sent)
-    await (await import('../place/namedBuilding').catch(() => null))?.addNamedBuilding(entry)
+  if (entry?.form?.said.grid === null && !entry.sent) await findPlace?.(entry)
   // A phone sets its clock when it finds a network again.
   if (entry && !entry.sent && !isTimeKnown()) await getResponse('/healthz')
   return store.updateEntry(key, stored => (isReady(stored) ? { sent: stored.sent ?? buildBody(stored) } : {}))
