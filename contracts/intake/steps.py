@@ -25,7 +25,7 @@ class Step(StrEnum):
     SEND_PAPERS = "send_papers", "上传材料", "Send papers"
     CHECK_PAPERS = "check_papers", "核对材料", "Check the papers"
     RETURN_TO_WINDOW = "return_to_window", "不再等待材料", "Stop waiting for the papers"
-    RESUME_WAIT = "resume_wait", "恢复等待补充", "Wait for the reporter again"
+    RESUME_WAIT = "resume_wait", "恢复待补充", "Wait for the reporter again"
     DISCONTINUE = "discontinue", "终止办理", "Discontinue the application"
     COMPLETE_PAPERS = "complete_papers", "材料补齐", "Complete the papers"
     ISSUE_CERTIFICATE = "issue_certificate", "出具证明", "Issue the certificate"

@@ -86,7 +86,7 @@ def return_to_window(case: Case, *, now: datetime) -> Outcome | None:
 
 
 def resume_wait(case: Case, timeline: Sequence[Entry], *, now: datetime) -> Outcome | None:
-    """恢复等待补充: wait as before, if an absence cut the wait short and the case has not moved on since."""
+    """恢复待补充: wait as before, if an absence cut the wait short and the case has not moved on since."""
     row = find_timer_row(case, Step.RESUME_WAIT, now)
     entered = [next(run) for _, run in groupby(timeline, key=attrgetter("state"))]
     if row is None or not entered or not _was_cut_short(entered[-1]):

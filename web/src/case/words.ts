@@ -51,7 +51,7 @@ const zh = {
     supply_papers: '补交材料',
     send_papers: '上传材料',
     check_papers: '窗口核对材料',
-    resume_wait: '恢复等待补充',
+    resume_wait: '恢复待补充',
     return_to_window: '不再等待材料',
     discontinue: '窗口终止办理',
     complete_papers: '材料补齐',
