@@ -7,6 +7,7 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
+from chassis.data.store import Journal
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.queries import answer_system
 from contracts.intake.erasure_queries import ClaimFilesToStrip
@@ -27,6 +28,14 @@ UPDATE file_to_strip SET due_at = now() + :retry_after WHERE media_id IN (
 """)
 
 
+class FilesToStrip(Journal[UUID]):
+    """The queue, as a step adds to it."""
+
+    def write_many(self, rows: list[UUID]) -> None:
+        """Insert the ids that are not queued yet."""
+        self.connection.execute(_ADD, {"ids": rows})
+
+
 def queue_sent_files(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     """Queue the files that a step adds to a report that is confidential or anonymous at that moment.
 
@@ -37,7 +46,8 @@ def queue_sent_files(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     held = {each.media_id for each in before.documents} if before else set()
     added = {each.media_id for each in case.report_files} - held
     if added and (before or not _is_split_off(case, uow)):
-        uow.connection.execute(_ADD, {"ids": sorted(added)})
+        for media_id in sorted(added):
+            uow.store(FilesToStrip).append(media_id)
 
 
 def _is_split_off(case: Case, uow: UnitOfWork) -> bool:
