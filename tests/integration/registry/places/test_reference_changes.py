@@ -338,7 +338,7 @@ def test_a_year_is_read_from_a_file_and_counts_once_it_is_loaded(district: Datab
     read = queries.check_year(district, context, CheckYear(content=content))
     assert [(each.day, each.works) for each in read.changes] == [(date(2027, 2, 20), True)]
     assert (date(2027, 10, 1) in read.holidays, read.is_partial) == (True, True)
-    assert get_calendar_year(district, GetCalendarYear(year=2027)).provisional
+    assert get_calendar_year(district, GetCalendarYear(year=2027)).version != read.version
     assert change(district, LoadYear(command_id=uuid4(), content=content)) == read
     assert get_calendar_year(district, GetCalendarYear(year=2027)).version == read.version
     with pytest.raises(Refusal) as refused:
