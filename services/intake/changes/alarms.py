@@ -29,7 +29,7 @@ def raise_alarm(event: WatchEscalated, uow: UnitOfWork) -> None:
         return
     for case_id in reversed(event.earlier_cases or ()):
         case = _load_main_case(case_id, uow)
-        if case is not None and case.state in _BEING_ANSWERED and case.danger.is_active:
+        if case is not None and _is_being_answered(case, event):
             save(steps.note_alarm_news(case, AlarmNews.MISSED_AGAIN, by=None, now=uow.now), uow)
             joined = AlarmJoined(commitment_id=event.commitment_id, case_id=case_id, unused_id=event.case_id)
             subject = f"alarm:{event.case_id}"
@@ -45,6 +45,13 @@ def note_alarm_news(event: WatchAlarmUpdated, uow: UnitOfWork) -> None:
     case = _load_main_case(event.case_id, uow)
     if case is not None and case.state in STILL_OPEN:
         save(steps.note_alarm_news(case, event.news, by=event.by, now=uow.now), uow)
+
+
+def _is_being_answered(case: Case, event: WatchEscalated) -> bool:
+    """Return whether somebody is about to go to the door at which the person lives now."""
+    place = case.place
+    is_same_home = place.grid == event.grid and place.watch_building in (None, event.building)
+    return is_same_home and case.state in _BEING_ANSWERED and case.danger.is_active
 
 
 def _load_main_case(case_id: UUID, uow: UnitOfWork) -> Case | None:

@@ -229,6 +229,15 @@ def test_a_missed_check_in_adds_to_its_open_alarm(world, person, was_seen):
     assert alarm_news(world, case_id)[was_seen:] == ["missed_again", "seen_well"]
 
 
+def test_a_missed_check_in_at_a_new_home_opens_a_case_there(world, cast, person):
+    raise_alarm(world, person)
+    world.move(person.id, cast.homes[FAR_GRID])
+    assert miss_next_day(world) == 2
+    assert world.row("intake", "SELECT grid FROM cases WHERE danger ORDER BY reported_at DESC LIMIT 1") == (
+        FAR_GRID,
+    )
+
+
 def test_a_missed_check_in_opens_a_case_if_its_alarm_was_answered(world, person):
     raise_alarm(world, person)
     with world.cell.databases["intake"].engine.begin() as connection:

@@ -20,7 +20,12 @@ GO_WITH_THE_PERSON = {
 _IS_DEAD = "SELECT died_on IS NOT NULL FROM person WHERE person_id = :id"
 _WATCHES = "SELECT commitment_id, ended_at FROM commitment WHERE kind = 'watch' AND person_id = :id"
 _GRID_OF_WORKER = "SELECT grid FROM account WHERE account_id = :id AND roles ? 'grid_worker'"
-_RESCUES = "SELECT case_id, grid FROM cases WHERE reported_at >= :since"
+# A missed check-in opens a case, or adds to the open one.
+_RESCUES = """
+SELECT case_id, grid FROM cases WHERE reported_at >= :since OR case_id IN (
+    SELECT case_id FROM case_timeline WHERE at >= :since AND detail ->> 'alarm_news' = 'missed_again'
+)
+"""
 
 
 class Story:
