@@ -50,7 +50,7 @@ class Upkeep:
 
     def _measure_backups(self, now: datetime) -> list[Sample]:
         if self._record is None:
-            return [Sample(NO_OFFSITE, {}, self._expected)]
+            return [Sample(NO_OFFSITE, {}, 1)] if self._expected else []
         self.backed_up_at = backup_records.read(self._record) or self.backed_up_at
         self.backup_checked_at = backup_records.read(self._record.with_name(backup_records.CHECKED))
         since = backup_records.read(self._record.with_name(backup_records.DUE_SINCE)) or self._started_at
