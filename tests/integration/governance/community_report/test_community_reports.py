@@ -20,7 +20,8 @@ def test_a_community_lists_all_its_reports_and_the_district_those_on_display(dat
             at = uow.now - timedelta(days=days_ago)
             times = {"posted_at": at, "posted_until": at + timedelta(days=30)}
             uow.store(Reports).put(
-                an_id(name), replace(REPORT, report_id=an_id(name), community=community, **times)
+                an_id(name),
+                replace(REPORT, report_id=an_id(name), community=community, covers=(community,), **times),
             )
     for community, names in (("c01", ["new", "old"]), (None, ["other", "new"])):
         found = list_community_reports(database, ListCommunityReports(community=community)).items
