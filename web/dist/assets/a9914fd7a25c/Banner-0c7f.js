@@ -1,1 +1,0 @@
-import{Ei as e,Hi as t,Tt as n,_i as r,bi as i,fa as a,zi as o}from"./common-b544.js";var s={class:`proposal`},c=n(e({__name:`Banner`,props:{text:{}},setup(e){return(n,c)=>(o(),i(`p`,s,[r(`strong`,null,a(e.text),1),t(n.$slots,`default`,{},void 0,!0)]))}}),[[`__scopeId`,`data-v-0c7f5889`]]);export{c as t};

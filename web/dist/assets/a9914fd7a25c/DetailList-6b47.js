@@ -1,1 +1,0 @@
-import{Ei as e,Tt as t,Vi as n,_i as r,bi as i,fa as a,pi as o,zi as s}from"./common-b544.js";var c=t(e({__name:`DetailList`,props:{items:{}},setup(e){return(t,c)=>(s(),i(`dl`,null,[(s(!0),i(o,null,n(e.items.filter(([,e])=>e),([e,t])=>(s(),i(`div`,{key:e},[r(`dt`,null,a(e),1),r(`dd`,null,a(t),1)]))),128))]))}}),[[`__scopeId`,`data-v-6b473739`]]);export{c as t};

@@ -1,1 +1,0 @@
-import{Ei as e,Hi as s,ca as n,hi as r,ki as i,vi as a,zi as o}from"./common-b544.js";import{t}from"./phoneBar-83fb.js";var c=e({__name:`InPhoneBar`,props:{stays:{type:Boolean}},setup(e){let c=i(t,void 0);return(i,t)=>n(c)&&!e.stays?(o(),a(r,{key:0,to:n(c)},[s(i.$slots,`default`)],8,[`to`])):s(i.$slots,`default`,{},void 0,void 0,1)}});export{c as t};

@@ -1,1 +1,0 @@
-import{Ei as e,ca as a,vi as n,yi as r,zi as i}from"./common-b544.js";import{t}from"./IncidentNews-7222.js";import{y as o}from"./phone-5ba8.js";var s=e({__name:`IncidentNote`,props:{id:{},building:{}},setup(e){let s=o(()=>e.id);return(o,c)=>a(s)?(i(),n(t,{key:0,incident:a(s),building:e.building},null,8,[`incident`,`building`])):r(``,!0)}});export{s as default};

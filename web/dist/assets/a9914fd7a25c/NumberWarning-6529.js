@@ -1,2 +1,0 @@
-import{Ei as e,Tt as l,bi as n,ca as r,fa as i,gi as a,ht as o,yi as s,zi as c}from"./common-b544.js";import{t}from"./personalNumbers-a8cb.js";var u={key:0,role:`status`},d=l(e({__name:`NumberWarning`,props:{texts:{}},setup(e){let l=e,d=a(()=>t(l.texts.join(`
-`)));return(e,l)=>d.value.length?(c(),n(`p`,u,i(r(o).hasNumber(d.value)),1)):s(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{d as t};

@@ -1,1 +1,0 @@
-import{Ei as e,ca as a,vi as n,zi as r}from"./common-b544.js";import{k as i}from"./controls-bff6.js";import{t}from"./Problem-657b.js";var o=e({__name:`ProblemPane`,props:{todo:{}},emits:[`done`],setup(e){let o=i();return(i,s)=>(r(),n(t,{id:e.todo.subject_id,onChanged:s[0]||=e=>a(o)()},null,8,[`id`]))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Ei as e,Hi as t,bi as n,fi as r,zi as i}from"./common-b544.js";var a=[`href`],o=e({__name:`RowLink`,props:{to:{}},setup(e){let o=e,s=()=>location.hash=o.to;return(o,c)=>(i(),n(`a`,{href:`#${e.to}`,onClick:r(s,[`prevent`,`stop`])},[t(o.$slots,`default`)],8,a))}});export{o as t};

@@ -1,1 +1,0 @@
-import{Ei as e,_i as o,bi as n,ca as r,fa as i,zi as a}from"./common-b544.js";import{t}from"./words-fd75.js";var s={role:`status`},c=e({__name:`SignInCode`,props:{code:{}},setup(e){return(c,l)=>(a(),n(`p`,s,[o(`strong`,null,i(e.code?r(t).code(e.code):r(t).noCodes),1)]))}});export{c as default};

@@ -1,1 +1,0 @@
-import{Ei as e,Tt as t,Vi as n,bi as r,fa as i,pi as a,zi as o}from"./common-b544.js";var s=t(e({__name:`Signatures`,props:{lines:{}},setup(e){return(t,s)=>(o(),r(`ul`,null,[(o(!0),r(a,null,n(e.lines,(e,t)=>(o(),r(`li`,{key:t},i(e),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

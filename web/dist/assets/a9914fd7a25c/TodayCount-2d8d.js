@@ -1,1 +1,0 @@
-import{Ei as e,bi as l,ca as s,fa as c,sr as i,yi as a,zi as o}from"./common-b544.js";import{n}from"./prefetch-fe83.js";import{r,t}from"./tasks-7c91.js";var u={key:0},d=e({__name:`TodayCount`,setup(e){let{today:d}=t();return r().then(i).then(()=>n(!0)).then(r),(e,i)=>s(d).length?(o(),l(`span`,u,c(s(d).length),1)):a(``,!0)}});export{d as default};

@@ -1,1 +1,0 @@
-import{n}from"./rolldown-runtime-96b8.js";import{Ei as o,bi as e,ca as r,fa as i,zi as a}from"./common-b544.js";import{t}from"./words-fca1.js";var s={class:`card`},c=o({__name:`UnconfirmedPhone`,props:{inVote:{type:Boolean}},setup(n){return(o,c)=>(a(),e(`p`,s,i(n.inVote?r(t).paperOnly:r(t).unconfirmed),1))}}),l=n({default:()=>u}),u=c;export{l as n,u as t};

@@ -1,1 +1,0 @@
-import{Bn as e,aa as t,zn as n}from"./common-b544.js";function r(r){let i=t({items:null,async load(){let{items:t,submitter:a}=await e.post(n(`/cases/{case_id}/persons`,{case_id:r}));Object.assign(i,{items:t,submitter:a})},nameOf:e=>{var t;return((t=i.items)==null||(t=t.find(t=>t.person_id===e))==null?void 0:t.name)??``}});return i}export{r as t};

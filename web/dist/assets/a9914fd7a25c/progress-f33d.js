@@ -1,1 +1,0 @@
-import{A as e,j as t}from"./controls-bff6.js";import{$r as n,Gr as r,jt as i,qr as a}from"./common-b544.js";function o(o,s){let c=o.lead&&!e(o)&&r(s,o.lead);return[t(o),c,o.due_at&&a.dueBy(i(o.due_at)),n(o.due_at)&&a.late].filter(Boolean).join(` · `)}export{o as t};

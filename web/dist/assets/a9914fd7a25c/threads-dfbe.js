@@ -1,1 +1,0 @@
-import{Bn as e,zn as t}from"./common-b544.js";var n=n=>e.post(t(`/messages/{message_id}/read`,n,{thread:!0}),{});export{n as t};

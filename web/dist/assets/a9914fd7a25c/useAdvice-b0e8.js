@@ -1,1 +1,0 @@
-import{Bn as e,gi as t,ur as n,zn as r}from"./common-b544.js";import{y as i}from"./controls-bff6.js";function a(a,o){let{data:s}=n(()=>a()??``,{ask:async t=>t?e.get(r(`/cases/{case_id}`,{case_id:t})):null});return t(()=>{var e;return i(((e=s.value)==null?void 0:e.danger_kinds)??o())})}export{a as t};
