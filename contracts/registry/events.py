@@ -17,12 +17,16 @@ from contracts.changes import Change, PersonStatus
 from contracts.registry.remits import Remit
 from contracts.vocabulary import Building, CourtyardNews, DeliveryChannel, Kind, Role, Urgency
 
+# 地点不明: stands for a place's code where nobody knows the place.
+UNKNOWN_PLACE = "unknown"
+
 
 class Tier(StrEnum):
     """The levels of the district's tree."""
 
     DISTRICT = "district"  # 区
-    COMMUNITY = "community"  # 社区
+    STREET = "street"  # 街道、镇、乡
+    COMMUNITY = "community"  # 社区、村
     GRID = "grid"  # 网格
     BUILDING = "building"  # 楼栋
     DOORWAY = "doorway"  # 门院
