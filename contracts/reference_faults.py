@@ -317,7 +317,14 @@ REASONS = {
         "lies {km} km from the rest of the file", "距文件中的其他地点约{km}公里，请核对坐标"
     ),
 }
-_TIERS = {"district": "区", "community": "社区", "grid": "网格", "building": "楼栋", "doorway": "单元"}
+_TIERS = {
+    "district": "区",
+    "street": "街道（镇）",
+    "community": "社区",
+    "grid": "网格",
+    "building": "楼栋",
+    "doorway": "单元",
+}
 _SUBJECTS = (
     (re.compile(r"^row (\d+)$"), r"第\1行"),
     (re.compile(r"(?:^| )feature (\d+)$"), r"第\1个图形"),

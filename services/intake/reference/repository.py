@@ -81,9 +81,11 @@ grid_change = sa.Table(
 
 # In the order of a place's fields.
 _PLACES = (
-    "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, above.parent, "
+    "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, "
+    "CASE WHEN street.code IS NULL THEN above.parent ELSE street.parent END, "
     "place.street, place.number, place.has_moved, own.sealed_names, parents.sealed_names "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
+    "LEFT JOIN places AS street ON street.code = above.parent AND street.tier = 'street' "
     "LEFT JOIN local_staff AS own ON own.code = place.code "
     "LEFT JOIN local_staff AS parents ON parents.code = place.parent "
     "WHERE place.code = ANY(%(codes)s)"

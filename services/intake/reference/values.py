@@ -31,7 +31,8 @@ class Grid(msgspec.Struct, frozen=True, kw_only=True):
 class Place(msgspec.Struct, frozen=True, kw_only=True):
     """A node in the district's tree of places.
 
-    `above` is its grandparent, if known. `staff` are the names of its own staff and of its parent's.
+    `above` is its grandparent, if known, passing over a street: for a grid, it is the district.
+    `staff` are the names of its own staff and of its parent's.
     """
 
     code: str

@@ -162,7 +162,7 @@ class TreeChange:
 
     def _require_parent(self, code: str, of: Tier) -> str:
         parent = self._require_place(code, *Tier)
-        if parent.tier is not ABOVE[of] or parent.street_office:
+        if parent.tier not in ABOVE[of] or parent.street_office:
             raise InvalidPlan(code, "wrong_tier")
         return code
 

@@ -1,4 +1,4 @@
-"""The tree of places: district, community, grid, building, doorway, household. Pure."""
+"""The tree of places: district, street, community, grid, building, doorway, household. Pure."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -13,14 +13,15 @@ from services.registry.places.organisation.errors import MisplacedError
 _CODE = re.compile(r"[A-Za-z0-9]+(-[A-Za-z0-9]+)*")
 MAX_CODE_LENGTH = 32
 
-# 两级: no level lies between the district and its communities.
-ABOVE: dict[Tier, Tier | None] = {
-    Tier.DISTRICT: None,
-    Tier.COMMUNITY: Tier.DISTRICT,
-    Tier.GRID: Tier.COMMUNITY,
-    Tier.BUILDING: Tier.GRID,
-    Tier.DOORWAY: Tier.BUILDING,
-    Tier.HOUSEHOLD: Tier.DOORWAY,
+# The tiers that a place's parent may have. A community lies in a street, or is governed directly 区直管.
+ABOVE: dict[Tier, tuple[Tier, ...]] = {
+    Tier.DISTRICT: (),
+    Tier.STREET: (Tier.DISTRICT,),
+    Tier.COMMUNITY: (Tier.STREET, Tier.DISTRICT),
+    Tier.GRID: (Tier.COMMUNITY,),
+    Tier.BUILDING: (Tier.GRID,),
+    Tier.DOORWAY: (Tier.BUILDING,),
+    Tier.HOUSEHOLD: (Tier.DOORWAY,),
 }
 # Only registry needs these, so they are not published.
 _UNPUBLISHED_TIERS = (Tier.DOORWAY, Tier.HOUSEHOLD)
@@ -111,19 +112,19 @@ def _check_period(place: Place) -> None:
 
 
 def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
-    """Check that a place's parent exists, is one tier above the place, and exists for the required period."""
+    """Check that a place's parent exists, has a tier above the place, and exists for the required period."""
     above = ABOVE[place.tier]
     if place.street is not None and place.tier is not Tier.COMMUNITY:
         raise MisplacedError(place.code, "street_of_community")
-    if above is None:
+    if not above:
         if place.parent is not None:
             raise MisplacedError(place.code, "district_with_parent")
         return
     parent = by_code.get(place.parent or "")
     if parent is None and not any(each.tier is Tier.DISTRICT for each in by_code.values()):
         raise MisplacedError(place.code, "district_unnamed")
-    if parent is None or parent.tier is not above or parent.street_office:
-        raise MisplacedError(place.code, "parent_missing", tier=above.value)
+    if parent is None or parent.tier not in above or parent.street_office:
+        raise MisplacedError(place.code, "parent_missing", tier=above[0].value)
     ends_later = parent.valid_to is not None and (place.valid_to is None or place.valid_to > parent.valid_to)
     # A building is older than its grid once the grid was divided or replaced.
     begins_earlier = (

@@ -107,7 +107,7 @@ def _build_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Pla
         raise Invalid("a new one needs this", field="code" if name else "name_zh")
     district = tree.require_district(name)
     parent = district if command.tier is Tier.COMMUNITY else places.get(command.parent or "")
-    if parent is None or parent.tier is not ABOVE[command.tier]:
+    if parent is None or parent.tier not in ABOVE[command.tier]:
         raise Invalid("a new one needs this", field="parent")
     if tree.find_by_name(parent, name):
         raise ReferenceDataError(name, "name_taken")

@@ -91,7 +91,8 @@ _YES, _NO = ("yes", "true", "是", "1"), ("", "no", "false", "否", "0")
 _WORDS: Mapping[str, Mapping[str, str]] = {
     "tier": {
         "区": Tier.DISTRICT,
-        "社区": Tier.COMMUNITY,
+        **dict.fromkeys(("街道", "镇", "乡"), Tier.STREET),
+        **dict.fromkeys(("社区", "村"), Tier.COMMUNITY),
         "网格": Tier.GRID,
         "楼栋": Tier.BUILDING,
         "门院": Tier.DOORWAY,
