@@ -171,6 +171,26 @@ class Building(msgspec.Struct, frozen=True, kw_only=True):
     name: Name
 
 
+class MentionSource(StrEnum):
+    """The part of a report that names a place."""
+
+    TITLE = "title"
+    ADDRESS = "address"
+    TEXT = "text"
+
+
+class PlaceMention(msgspec.Struct, frozen=True, kw_only=True):
+    """A found place: a grid, community or street that a report's words name, and that nobody has accepted.
+
+    The words are the code points of the `source` from `start` up to `end`.
+    """
+
+    code: str
+    source: MentionSource
+    start: int
+    end: int
+
+
 class ChosenPlace(msgspec.Struct, frozen=True, kw_only=True):
     """A building, or a doorway or household in it, that somebody has chosen as the place of a case.
 

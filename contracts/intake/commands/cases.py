@@ -21,7 +21,15 @@ from contracts.limits import (
 )
 from contracts.readers import Readers, read_by
 from contracts.rpc import Command
-from contracts.vocabulary import ChosenPlace, Evidence, LawfulChannel, Point, RefusalReason, Role
+from contracts.vocabulary import (
+    ChosenPlace,
+    Evidence,
+    LawfulChannel,
+    PlaceMention,
+    Point,
+    RefusalReason,
+    Role,
+)
 
 PersonsChannel = Annotated[Channel, one_of(*(each for each in Channel if each is not Channel.MEETING))]
 _Words = Annotated[str, words(1, MAX_TEXT_LENGTH)]
@@ -81,6 +89,7 @@ class ReportCase(CaseCommand):
         "allowance",
         "may_join",
         "place_in_doubt",
+        "mention",
         "for_rescuer",
         "typed_from",
     )
@@ -157,6 +166,7 @@ class ReportCase(CaseCommand):
     # A guest who is beyond the allowance for reports, but may still join an incident.
     may_join: bool | UnsetType = UNSET
     place_in_doubt: bool | UnsetType = UNSET
+    mention: PlaceMention | UnsetType = UNSET
     complaint: (
         Annotated[bool, described("投诉工作人员: the report is about a member of staff.")] | UnsetType
     ) = UNSET

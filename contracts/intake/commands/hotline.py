@@ -19,6 +19,7 @@ from contracts.intake.views.hotline import (
 from contracts.intake.views.ticket_replies import MAX_REPLIES_AT_ONCE, MAX_REPLY_LENGTH, ReplyReceipts
 from contracts.intake.views.ticket_returns import ReturnNotice
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH, Code, described, limited
+from contracts.vocabulary import PlaceMention
 
 _Text = Annotated[str, limited(minLength=1, maxLength=MAX_TEXT_LENGTH)]
 
@@ -66,10 +67,12 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
 
     If another case was imported under this ticket number by mistake, `displaces` gives that case its correct
     number in the same step. `quotes` are the numbers of earlier tickets, to whose cases it is linked.
+
+    `grid` is the code of a place of any level, or `UNKNOWN_PLACE`.
     """
 
     method: ClassVar[str] = "import_ticket"
-    worked_out: ClassVar[tuple[str, ...]] = ("place_in_doubt",)
+    worked_out: ClassVar[tuple[str, ...]] = ("place_in_doubt", "mention")
     command_id: UUID
     case_id: UUID
     ticket: str
@@ -81,6 +84,7 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
     caller: UUID | None
     confidential: bool
     place_in_doubt: bool | UnsetType = UNSET
+    mention: PlaceMention | UnsetType = UNSET
     displaces: Renumbering | UnsetType = UNSET
     urgency: str | UnsetType = UNSET
     quotes: tuple[str, ...] | UnsetType = UNSET

@@ -15,7 +15,7 @@ from contracts.intake.views.ticket_returns import CityReturn, LinkedTicket
 from contracts.intake.views.transcripts import Transcript
 from contracts.limits import described
 from contracts.procedures import UNRESTRICTED, Finding, Restriction
-from contracts.vocabulary import Building, Evidence, Name, Point, Role
+from contracts.vocabulary import Building, Evidence, Name, PlaceMention, Point, Role
 
 # How the stored text of a case begins that a meeting has decided.
 DECIDED_WORK = "会议决议交办："
@@ -277,6 +277,7 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
     """
 
     text: str = ""
+    mention: PlaceMention | None = None
     suggestions: tuple[Suggestion, ...] = ()
     departments: tuple[str, ...] = ()
     similar: tuple[SimilarCase, ...] = ()
@@ -396,7 +397,8 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     """A case, limited to the fields that the caller may see.
 
     `address`, `point`, `building` and `household` are None if the caller may not know the exact place. The
-    address begins with the name of a chosen building or household.
+    address begins with the name of a chosen building or household. `mention` is a place that the words name,
+    and that nobody has accepted yet.
 
     `mine` says whether the caller reported the case. `question` is the last question to the reporter and
     `answer` is the reply; both are None if the caller may not read them.
@@ -464,6 +466,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     reopen_until: datetime | None = None
     actions: tuple[CaseAction, ...] = ()
     building: Building | None = None
+    mention: PlaceMention | None = None
     household: str | None = None
     withheld: bool = False
     withheld_parts: dict[CasePart, Role] | UnsetType = UNSET

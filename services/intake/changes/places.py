@@ -17,7 +17,7 @@ from services.intake.case.store.saving import save
 from services.intake.changes.steps import release_mediator
 from services.intake.reference.changes import map_destinations
 from services.intake.reference.repository import PlaceStore, find_grid, load_grid_changes
-from services.intake.reference.values import Grid
+from services.intake.reference.values import Area
 
 _BATCH_SIZE = 100
 _OPEN_AT = """
@@ -37,7 +37,7 @@ LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 """
 
 
-def transfer(case: Case, to: Grid, moved_with: MovedWith, uow: UnitOfWork) -> None:
+def transfer(case: Case, to: Area, moved_with: MovedWith, uow: UnitOfWork) -> None:
     """Save a locked case in its new grid. A community's mediator does not go with it to another community."""
     if (case.place.community, case.place.grid) == (to.community, to.code):
         save(Outcome(case, (), ()), uow)
@@ -68,7 +68,7 @@ def _follow_building(case: Case, uow: UnitOfWork) -> bool:
     return grid is not None
 
 
-def move(case: Case, to: Grid, *, moved_with: MovedWith | None = None, now: datetime) -> Outcome:
+def move(case: Case, to: Area, *, moved_with: MovedWith | None = None, now: datetime) -> Outcome:
     """划转: move a case to another grid, and remember its former place. Pure."""
     left = (code for code in (case.place.community, case.place.grid) if code not in (to.community, to.code))
     former = tuple(dict.fromkeys((*case.place.former_places, *left)))

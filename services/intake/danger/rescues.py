@@ -15,7 +15,7 @@ from services.intake.case.steps import alarms
 from services.intake.case.steps.later_danger import is_live
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.case.store.repository import MergedStore
-from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
+from services.intake.case.store.saving import get_current_area, load_for_command, save, take_case_number
 from services.intake.danger import rescue_plan
 from services.intake.danger.steps import confirm_at_once
 from services.intake.recognition.recogniser import Recogniser, Recognition
@@ -50,7 +50,7 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
     plan = rescue_plan.plan_rescue(case, found, recogniser, partial(find_category, uow))
     if not plan.needs_second_case(case):
         return rescue_plan.rescue_in_own_case(step, plan, now=uow.now)
-    grid = get_current_grid(uow, case)
+    grid = get_current_area(uow, case)
     # The latest words come first: they are likelier to tell of the danger.
     text = "\n".join((*reversed(case.report.later_words), case.report.text)).strip()[:MAX_TEXT_LENGTH]
     second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, text)

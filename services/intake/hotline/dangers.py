@@ -38,7 +38,7 @@ from services.intake.case.steps.later_danger import is_live
 from services.intake.case.store.saving import load_for_command
 from services.intake.hotline import case_view, tickets
 from services.intake.recognition.repository import get_recogniser, load_recogniser
-from services.intake.reference.repository import find_grid
+from services.intake.reference.repository import find_area
 
 # Later than this, the same words under a new number are another emergency.
 _CORRECTED_WITHIN = timedelta(days=1)
@@ -168,7 +168,7 @@ def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork)
         case_id=uuid7(),
         text=_join_passages([text, f"原案件 {case.number}"], uow)[0],
         occurred_at=None,
-        grid=case.place.grid if find_grid(uow, case.place.grid) else row.grid,
+        grid=case.place.grid if find_area(uow, case.place.grid) else row.grid,
         address=case.place.address or row.address,
         caller=row.caller or case.report.reporter_id,
         confidential=row.confidential or case.confidential,

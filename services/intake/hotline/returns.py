@@ -22,7 +22,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.states import By
 from services.intake.case.model.validation import clean_text
 from services.intake.case.steps import corrections, restoring, return_visit, splitting
-from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
+from services.intake.case.store.saving import get_current_area, load_for_command, save, take_case_number
 from services.intake.hotline.deadlines import advance_deadline
 from services.intake.hotline.reply_repository import replies
 from services.intake.hotline.tickets import Link, Links, Return, Ticket, Tickets, build_standing, load_ticket
@@ -83,7 +83,7 @@ def _choose_deadline(
 
 def _start_linked_case(case: Case, command: ReturnTicket, uow: UnitOfWork) -> Case:
     """Report a case again, with its caller, place and privacy. The old one stays as it is."""
-    grid = get_current_grid(uow, case)
+    grid = get_current_area(uow, case)
     text = case.report.text or clean_text(command.row_text, "text")
     second = splitting.SecondCase(
         uuid5(command.command_id, "case"), take_case_number(uow, grid.district), grid, text

@@ -198,6 +198,7 @@ def build_report(command: ImportTicket, *, now: datetime) -> ReportCase:
         anonymous=command.caller is None,
         confidential=command.confidential,
         place_in_doubt=command.place_in_doubt,
+        mention=command.mention,
     )
 
 

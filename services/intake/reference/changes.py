@@ -5,7 +5,7 @@ from datetime import date
 
 import msgspec
 
-from services.intake.reference.values import Grid, Place
+from services.intake.reference.values import Area, Place
 
 
 class GridChange(msgspec.Struct, frozen=True, kw_only=True):
@@ -23,7 +23,7 @@ class GridChange(msgspec.Struct, frozen=True, kw_only=True):
 
 def map_destinations(
     changes: Sequence[GridChange], place_of: Callable[[str], Place | None], today: date
-) -> dict[tuple[str, str], Grid]:
+) -> dict[tuple[str, str], Area]:
     """Map each (community, grid) changed by a reorganisation to the grid that takes its cases.
 
     Place and reorganisation events arrive in any order, so a destination is used only when both kinds of

@@ -14,8 +14,9 @@ from chassis.data.table_store import TableStore, list_columns
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from contracts.categories import Purpose
+from contracts.registry.events import UNKNOWN_PLACE, Tier
 from services.intake.reference.changes import GridChange
-from services.intake.reference.values import Category, Department, Grid, Place, choose_holder, is_code
+from services.intake.reference.values import Area, Category, Department, Place, choose_holder, is_code
 from services.staff_names import SealedStaff, open_names
 
 metadata = sa.MetaData()
@@ -109,6 +110,7 @@ _DISTRICT = sa.text(
     "ORDER BY valid_from DESC, code LIMIT 1"
 )
 _GRID_CODES = sa.text("SELECT code FROM places WHERE tier = 'grid'")
+_GRIDS_OF = sa.text("SELECT code FROM places WHERE tier = 'grid' AND parent = :community")
 _OWN_NUMBERS = sa.text(
     "SELECT code, number FROM places WHERE number IS NOT NULL "
     "UNION ALL SELECT code, number FROM departments WHERE number IS NOT NULL"
@@ -208,13 +210,37 @@ def count_open_cases_by_code(connection: Connection) -> tuple[int, dict[str, dic
     return total, by_code
 
 
-def find_grid(uow: UnitOfWork, code: str) -> Grid | None:
+def find_grid(uow: UnitOfWork, code: str) -> Area | None:
     """Return a grid that exists today."""
     place = uow.store(PlaceStore).get(code) if is_code(code) else None
     return None if place is None else place.as_grid(to_local_day(uow.now))
 
 
-def list_grids(uow: UnitOfWork) -> list[Grid]:
+def find_area(uow: UnitOfWork, code: str) -> Area | None:
+    """Return a grid or any wider place that exists today, or the unknown place.
+
+    A community that has just one grid is that grid.
+    """
+    place = uow.store(PlaceStore).get(code) if is_code(code) else None
+    today = to_local_day(uow.now)
+    if place is not None and place.tier is Tier.GRID:
+        return place.as_grid(today)
+    is_wider = place is not None and place.tier in {Tier.COMMUNITY, Tier.STREET, Tier.DISTRICT}
+    if not (code == UNKNOWN_PLACE or (place and is_wider and place.exists_on(today))):
+        return None
+    children = uow.connection.scalars(_GRIDS_OF, {"community": code}).all() if place else ()
+    uow.store(PlaceStore).prefetch(children)
+    grids = [grid for each in children if (grid := find_grid(uow, each))]
+    if len(grids) == 1:
+        return grids[0]
+    district = find_district_code(uow.connection)
+    if district is None:
+        return None
+    tier, staff = (place.tier, place.staff) if place else (None, ())
+    return Area(code=code, community=code, district=district, tier=tier, staff=staff)
+
+
+def list_grids(uow: UnitOfWork) -> list[Area]:
     """Return the grids that exist today, in the order of their codes."""
     found = uow.store(PlaceStore).load_many(list(uow.connection.scalars(_GRID_CODES)))
     return [grid for code in sorted(found) if (grid := found[code].as_grid(to_local_day(uow.now)))]

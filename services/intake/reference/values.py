@@ -19,13 +19,22 @@ def is_code(value: str) -> bool:
     return _CODE.fullmatch(value) is not None
 
 
-class Grid(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid 网格 with the community and the district above it; `staff` are the names of its staff."""
+class Area(msgspec.Struct, frozen=True, kw_only=True):
+    """Where a case lies: a grid, a community, a street, the district, or without a `tier` an unknown place.
+
+    Above a grid, `community` equals `code`. `staff` are the names of those who read its cases locally.
+    """
 
     code: str
     community: str
     district: str
+    tier: Tier | None = Tier.GRID
     staff: tuple[str, ...] = ()
+
+    @property
+    def is_local(self) -> bool:
+        """Whether it is a community or lies in one."""
+        return self.tier in {Tier.COMMUNITY, Tier.GRID}
 
 
 class Place(msgspec.Struct, frozen=True, kw_only=True):
@@ -46,12 +55,15 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     has_moved: bool = False
     staff: tuple[str, ...] = ()
 
-    def as_grid(self, day: date) -> Grid | None:
+    def exists_on(self, day: date) -> bool:
+        """Return whether the place is in force on `day`."""
+        return self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
+
+    def as_grid(self, day: date) -> Area | None:
         """Return this place as a grid, or None if it is not a grid that exists on `day`."""
-        exists = self.valid_from <= day and (self.valid_to is None or day < self.valid_to)
-        if self.tier is not Tier.GRID or not exists or self.parent is None or self.above is None:
+        if self.tier is not Tier.GRID or not self.exists_on(day) or self.parent is None or self.above is None:
             return None
-        return Grid(code=self.code, community=self.parent, district=self.above, staff=self.staff)
+        return Area(code=self.code, community=self.parent, district=self.above, staff=self.staff)
 
 
 class LocalLead(msgspec.Struct, frozen=True, kw_only=True):

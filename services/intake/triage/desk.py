@@ -178,6 +178,7 @@ def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) ->
         "city_due_at": case.work.city_due_at or msgspec.UNSET,
         **{name: getattr(excerpt, name) for name in ("excerpt", "address", "picture")},
         "text": case.report.text,
+        "mention": case.place.mention,
         "transcripts": list_transcripts(case, unheard) or msgspec.UNSET,
         "step": SIX_STEPS[case.state],
         "attempts": len(case.work.attempts),

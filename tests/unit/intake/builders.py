@@ -26,12 +26,12 @@ from services.intake.case.model.states import By, State
 from services.intake.case.steps import external_events, reporting
 from services.intake.case.steps.reporting import ReportContext
 from services.intake.recognition.recogniser import Recognition
-from services.intake.reference.values import Category, Grid
+from services.intake.reference.values import Area, Category
 from tests.support.traits import traits_of
 
 NOW = datetime(2026, 3, 2, 1, 30, tzinfo=UTC)
 NAMES = UUID("6ba7b811-9dad-11d1-80b4-00c04fd430c8")
-GRID = Grid(code="c01-g01", community="c01", district="140303")
+GRID = Area(code="c01-g01", community="c01", district="140303")
 GAS = Recognition("煤气味", "燃气泄漏", "0402", certain=True)
 LAMP = Category(
     traits=traits_of("0202"),

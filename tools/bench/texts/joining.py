@@ -20,12 +20,12 @@ from services.intake.incident.joining.vocabulary import SUPPLIES
 from services.intake.incident.targets import JoinTarget
 from services.intake.recognition.defaults import load_default_rules
 from services.intake.recognition.recogniser import Recogniser
-from services.intake.reference.values import Category, Grid
+from services.intake.reference.values import Area, Category
 from services.intake.suggestion.suggesting import Suggester
 from services.registry.places.reference_data import read_template
 
 UNRELATED = "unrelated"
-_GRID = Grid(code="c01-g01", community="c01", district="d")
+_GRID = Area(code="c01-g01", community="c01", district="d")
 # From this share on, the report form offers its guess.
 _OFFERED_SHARE = 0.8
 

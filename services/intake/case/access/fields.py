@@ -26,7 +26,7 @@ PROGRESS = (
 )
 # A view works out from these what its reader may do, and never shows them.
 INTERNAL = ("reporter_id", "submitter_id", "accusation", "privacy", "interests", "proceeding")
-ADDRESS = ("address", "point", "building", "household")
+ADDRESS = ("address", "point", "building", "household", "mention")
 RESULT = ("documents", "score", "resolved")
 WORDS = ("text", "typed_from", "question", "answer", "additions", "redaction", "split_with")
 

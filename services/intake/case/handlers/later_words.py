@@ -25,7 +25,7 @@ from services.intake.case.steps.later_danger import was_dismissed
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.case.store.repository import OF_CASE, Timeline
 from services.intake.case.store.saving import (
-    get_current_grid,
+    get_current_area,
     load_for_command,
     load_staff,
     save,
@@ -175,7 +175,7 @@ def _save_danger(
     elif live := next(filter(covers, siblings), None):
         receipt = save(later_danger.add_link(step, live), uow)
     else:
-        grid = get_current_grid(uow, step.case)
+        grid = get_current_area(uow, step.case)
         second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, text)
         outcome = later_danger.report(step, second, found, evidence, now=uow.now)
         receipt = save(outcome.first, uow)

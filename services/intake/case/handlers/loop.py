@@ -22,6 +22,8 @@ from contracts.intake.commands import cases as commands
 from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
+from contracts.registry.events import UNKNOWN_PLACE
+from contracts.vocabulary import PlaceMention, Role
 from services.intake.case import steps
 from services.intake.case.handlers import confidentiality, later_words, remits
 from services.intake.case.handlers import corrections as correction_handlers
@@ -57,7 +59,7 @@ from services.intake.case.store.repository import (
     WaitStore,
 )
 from services.intake.case.store.saving import (
-    get_current_grid,
+    get_current_area,
     load_for_command,
     load_for_event,
     save,
@@ -70,12 +72,12 @@ from services.intake.reference.repository import (
     DepartmentStore,
     PlaceStore,
     filter_valid_codes,
+    find_area,
     find_category,
     find_category_serving,
-    find_grid,
     find_unknown_departments,
 )
-from services.intake.reference.values import is_code
+from services.intake.reference.values import Area, is_code
 
 
 def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
@@ -85,11 +87,12 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
         command = msgspec.structs.replace(command, category=_choose_complaint_category(command.category, uow))
     elif _is_complaint_category(command.category, uow):
         command = msgspec.structs.replace(command, confidential=True)
-    context = load_report_context(uow, command.grid_code, command.category)
+    context = load_report_context(uow, _choose_place(command, uow), command.category, any_level=True)
     recogniser = get_recogniser(uow)
     typed = command.text[command.typed_from or 0 : MAX_TEXT_LENGTH]
     found = recogniser.recognise(typed, command.address[:MAX_TEXT_LENGTH])
     context = context._replace(
+        mention=_check_mention(command.mention or None, context.grid, uow),
         recognised=found,
         resembles_danger=not (found or command.needs_help) and recogniser.resembles_danger(typed),
         is_rescue=recogniser.is_rescue(command.category, found),
@@ -113,6 +116,22 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     for react in AFTER_REPORT.collect():
         react((joined or outcome).case, command, uow)
     return receipt
+
+
+def _choose_place(command: commands.ReportCase, uow: UnitOfWork) -> str | None:
+    """Return the code of a report's place; without one, that of a clerk's community or the unknown place."""
+    if command.grid_code or command.building or command.household:
+        return command.grid_code
+    is_window = uow.principal.has(Role.CLERK) and not uow.principal.has(Role.HOTLINE)
+    return (is_window and uow.principal.scope.get("community")) or UNKNOWN_PLACE
+
+
+def _check_mention(mention: PlaceMention | None, known: Area | None, uow: UnitOfWork) -> PlaceMention | None:
+    """Return a mention with the code that its case would get; None if it adds nothing to the known place."""
+    area = mention and find_area(uow, mention.code)
+    if mention is None or area is None or (known and area.code in {known.code, known.community}):
+        return None
+    return msgspec.structs.replace(mention, code=area.code)
 
 
 def _join(case: Case, timeline: Sequence[Entry], *, chosen: UUID | None, uow: UnitOfWork) -> Outcome | None:
@@ -150,7 +169,7 @@ def ask_reporter(command: commands.AskReporter, uow: UnitOfWork) -> CaseReceipt:
 def correct_place(command: commands.CorrectPlace, uow: UnitOfWork) -> CaseReceipt:
     """更正地点: correct the point, address or grid of a case."""
     case = load_for_command(uow, command.case_id)
-    grid = None if command.grid_code is None else find_grid(uow, command.grid_code)
+    grid = None if command.grid_code is None else find_area(uow, command.grid_code)
     correct = partial(corrections.correct_place, principal=uow.principal, grid=grid, now=uow.now)
     receipt = save(correct(case, command), uow)
     for repeat in REPEAT_STEP.collect():
@@ -193,7 +212,7 @@ def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     """分件: split off a second case, which inherits the time limit if the original is still unclassified."""
     check_id_unused(uow, command.second_id)
     case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
-    grid = get_current_grid(uow, case)
+    grid = get_current_area(uow, case)
     recognised = get_recogniser(uow).recognise(command.text[:MAX_TEXT_LENGTH])
     number = take_case_number(uow, grid.district)
     outcome = splitting.split(case, command, uow.principal, grid, number, recognised=recognised, now=uow.now)
@@ -285,9 +304,15 @@ def check_id_unused(uow: UnitOfWork, case_id: UUID) -> None:
         raise Conflict(case_id=str(case_id))
 
 
-def load_report_context(uow: UnitOfWork, grid_code: str | None, category_code: str | None) -> ReportContext:
-    """Look up the grid and the category of a new case, and allocate its case number."""
-    grid = None if grid_code is None else find_grid(uow, grid_code)
+def load_report_context(
+    uow: UnitOfWork, place_code: str | None, category_code: str | None, *, any_level: bool = False
+) -> ReportContext:
+    """Look up the place and the category of a new case, and allocate its case number.
+
+    Without `any_level`, the case needs a community's staff, so a place above a community is not found.
+    """
+    area = None if place_code is None else find_area(uow, place_code)
+    grid = area if area and (any_level or area.is_local) else None
     number = "" if grid is None else take_case_number(uow, grid.district)
     return ReportContext(number=number, grid=grid, category=find_category(uow, category_code))
 

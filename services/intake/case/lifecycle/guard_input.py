@@ -7,7 +7,7 @@ from contracts.vocabulary import Evidence, Point
 from services.intake.case.lifecycle.advancing import Actor
 from services.intake.case.model.case import Case
 from services.intake.case.model.states import By
-from services.intake.reference.values import Category, Grid
+from services.intake.reference.values import Area, Category
 
 
 class Related(NamedTuple):
@@ -63,7 +63,7 @@ class GuardInput(NamedTuple):
 class NewReport(NamedTuple):
     """A new report. If it is settled on the spot, it has photos from `before` the work and is `confirmed`."""
 
-    grid: Grid | None = None
+    grid: Area | None = None
     occurred_at: datetime | None = None
     names_place: bool = True
     category: Category | None = None
@@ -95,7 +95,7 @@ class NewPlace(NamedTuple):
     """A corrected place: the names of the fields that change, and the grid if it exists."""
 
     changed: frozenset[str] = frozenset()
-    grid: Grid | None = None
+    grid: Area | None = None
 
 
 class SiteVisit(NamedTuple):

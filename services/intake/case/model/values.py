@@ -12,7 +12,17 @@ from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.absences import AbsenceCause
 from contracts.intake.views.cases import Addition, Attempt, Channel, TimeClaim
 from contracts.procedures import Procedure
-from contracts.vocabulary import Building, Evidence, Kind, LawfulChannel, Point, RefusalReason, Role, Urgency
+from contracts.vocabulary import (
+    Building,
+    Evidence,
+    Kind,
+    LawfulChannel,
+    PlaceMention,
+    Point,
+    RefusalReason,
+    Role,
+    Urgency,
+)
 from services.intake.case.model.states import By
 
 
@@ -79,6 +89,8 @@ class Absence(msgspec.Struct, frozen=True, kw_only=True):
 class CasePlace(msgspec.Struct, frozen=True, kw_only=True):
     """Where a case is.
 
+    `community` and `grid` each hold the narrowest known place at or above their level, or `UNKNOWN_PLACE`.
+    `mention` is a place that the words name; it gives no access, and goes once a person settles the place.
     `former_places` are its communities and grids before reorganisations. A case without an address follows
     its `watch_building`: that of a missed check-in, or of an applicant who has moved.
     """
@@ -91,6 +103,7 @@ class CasePlace(msgspec.Struct, frozen=True, kw_only=True):
     household: str | None = None
     former_places: tuple[str, ...] = ()
     watch_building: str | None = None
+    mention: PlaceMention | None = None
 
     @property
     def longitude_deg(self) -> float | None:

@@ -25,34 +25,40 @@ from services.intake.case.model.values import Document, Stage
 from services.intake.case.steps import alarms
 from services.intake.case.steps.placing import add_stated_place, compute_place
 from services.intake.recognition.recogniser import Recognition
-from services.intake.reference.values import Grid
+from services.intake.reference.values import Area
 from services.refusals import EvidenceMissing
 
 
 def correct_place(
-    case: Case, command: CorrectPlace, principal: Principal, grid: Grid | None, *, now: datetime
+    case: Case, command: CorrectPlace, principal: Principal, grid: Area | None, *, now: datetime
 ) -> Outcome:
     """更正地点: correct the location. The timeline names the changed fields, but no address or point."""
     actor = authorize_actor(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
     point = validation.clean_point(command.point)
-    requested = _compute_place(case, command, point)
+    requested = _compute_place(
+        case, command, command.grid_code and (grid.code if grid else command.grid_code), point
+    )
     changes = {name: new for name, new in requested.items() if new != getattr(case.place, name)}
     row = check_step(case, Step.CORRECT_PLACE, actor, text=reason, request=NewPlace(frozenset(changes), grid))
     detail = {"reason": reason, "changed": ",".join(changes)}
     if "grid" in changes and grid is not None:
         changes["community"] = grid.community
         detail["grid"] = grid.code
+    if command.grid_code:
+        changes["mention"] = None
     if point is not None and case.place.point is not None:
         detail["moved_m"] = str(round(measure_distance_m(case.place.point, point)))
     from_grid = case.place.grid if "grid" in changes else None
     return advance(case, row, actor, changes=changes, detail=detail, event_fields={"from_grid": from_grid})
 
 
-def _compute_place(case: Case, command: CorrectPlace, point: Point | None) -> dict[str, object]:
+def _compute_place(
+    case: Case, command: CorrectPlace, code: str | None, point: Point | None
+) -> dict[str, object]:
     """Return all fields that say where a case is after a correction. Raises: Invalid."""
     typed = None if command.address is None else validation.clean_address(command.address)
-    grid = command.grid_code or case.place.grid
+    grid = code or case.place.grid
     former = "" if case.place.building is None else case.place.building.name.zh
     if command.building:
         if not command.found_place:

@@ -18,8 +18,8 @@ from contracts.intake.events import Closure
 from contracts.intake.views.cases import DECIDED_WORK, Channel, Redaction
 from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import STAFF, Procedure
-from contracts.registry.events import WatchEscalated
-from contracts.vocabulary import Evidence
+from contracts.registry.events import UNKNOWN_PLACE, WatchEscalated
+from contracts.vocabulary import Evidence, PlaceMention, Urgency
 from services.intake.case.access.authority import authorize
 from services.intake.case.lifecycle.advancing import Actor, Entry, Outcome, advance, chain_step
 from services.intake.case.lifecycle.guard_input import GuardInput, NewReport
@@ -36,7 +36,7 @@ from services.intake.case.steps import alarms, complaints, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
 from services.intake.case.steps.placing import compute_place
 from services.intake.recognition.recogniser import Recognition
-from services.intake.reference.values import Category, Grid
+from services.intake.reference.values import Area, Category
 from services.visibility import AccessScope
 
 _TEXT = "text"
@@ -51,8 +51,9 @@ _NO_SIGN = (
 
 
 class ReportContext(NamedTuple):
-    """The data looked up for a new case: its number, grid and category.
+    """The data looked up for a new case: its number, place and category.
 
+    `mention` is a place that its words name, and that nobody has accepted.
     `recognised` is the danger found in its text, and `resembles_danger` is true for a near miss. `is_rescue`
     says whether the category's department can rescue. `join` attaches a case with this timeline to
     an open incident, if one matches.
@@ -61,8 +62,9 @@ class ReportContext(NamedTuple):
     """
 
     number: str = ""
-    grid: Grid | None = None
+    grid: Area | None = None
     category: Category | None = None
+    mention: PlaceMention | None = None
     recognised: Recognition | None = None
     is_rescue: bool = False
     resembles_danger: bool = False
@@ -89,7 +91,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     request = NewReport(
         grid=context.grid,
         occurred_at=validation.clean_instant(command.occurred_at, "occurred_at", now=now),
-        names_place=bool(command.grid_code or command.building or command.household),
+        names_place=bool(context.grid or command.grid_code or command.building or command.household),
         category=category,
         is_danger=command.danger is True or context.recognised is not None,
     )
@@ -129,6 +131,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     if (
         command.category is None
         or waits_for_dispatcher(outcome.case)
+        or _lacks_any_place(case)
         or (case.danger.is_active and category is None)
     ):
         return outcome
@@ -136,6 +139,12 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     return chain_step(
         outcome, lambda _: alarms.mark_as_rescue(classified) if alarms.is_confirmed(case) else classified
     )
+
+
+def _lacks_any_place(case: Case) -> bool:
+    """Return whether a resident's ordinary report has no place, so that a dispatcher should ask for one."""
+    is_ordinary = case.report.reported_by is By.RESIDENT and case.classification.urgency is not Urgency.URGENT
+    return is_ordinary and case.place.grid == UNKNOWN_PLACE
 
 
 def _add_files(case: Case, evidence: tuple[Evidence, ...]) -> Case:
@@ -287,8 +296,8 @@ def create_for_incident(
     )
 
 
-def _build_access_scope(grid: Grid | None) -> AccessScope:
-    if grid is None:
+def _build_access_scope(grid: Area | None) -> AccessScope:
+    if grid is None or not grid.is_local:
         return AccessScope(grid=None, community=None)
     return AccessScope(grid=grid.code, community=grid.community)
 
@@ -303,13 +312,14 @@ def _create_case(
     now: datetime,
 ) -> Case:
     grid, category = context.grid, context.category
-    assert grid is not None, "a report without a known grid is refused"
+    assert grid is not None, "a report with a wrong place is refused"
     return build_case(
         case_id=command.case_id,
         number=context.number,
         state=State.REPORTED,
         grid=grid.code,
         community=grid.community,
+        mention=context.mention,
         text=validation.clean_text(command.text, _TEXT),
         typed_from=(isinstance(command, ReportCase) and command.typed_from) or 0,
         **compute_place(

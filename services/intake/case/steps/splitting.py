@@ -21,7 +21,7 @@ from services.intake.case.steps import alarms, screening
 from services.intake.case.steps.inheritance import inherit
 from services.intake.case.steps.reporting import record_report
 from services.intake.recognition.recogniser import Recognition
-from services.intake.reference.values import Grid
+from services.intake.reference.values import Area
 
 # What both cases have from the one report.
 _SAME = (
@@ -45,7 +45,7 @@ class SecondCase(NamedTuple):
 
     case_id: UUID
     number: str
-    grid: Grid
+    grid: Area
     text: str
     typed_from: int = 0
 
@@ -61,7 +61,7 @@ def split(
     case: Case,
     command: SplitCase,
     principal: Principal,
-    grid: Grid,
+    grid: Area,
     number: str,
     *,
     recognised: Recognition | None = None,
@@ -113,7 +113,7 @@ def build_second_case(case: Case, second: SecondCase) -> Case:
 
 
 def record_second(
-    new: Case, first: Case, grid: Grid, evidence: tuple[Evidence, ...], *, now: datetime
+    new: Case, first: Case, grid: Area, evidence: tuple[Evidence, ...], *, now: datetime
 ) -> Outcome:
     """Record a second case as if its reporter had reported it separately."""
     by = By.SYSTEM if new.report.reported_by is By.GOVERNANCE else new.report.reported_by

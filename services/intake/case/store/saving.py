@@ -34,11 +34,11 @@ from services.intake.case.store.used_photos import note_photos
 from services.intake.reference.repository import (
     DepartmentStore,
     PlaceStore,
+    find_area,
     find_category,
     find_district_code,
-    find_grid,
 )
-from services.intake.reference.values import Category, Grid
+from services.intake.reference.values import Area, Category
 
 _WAITING = attrgetter("state", "work.returned", "waits_until", "awaits_window")
 
@@ -69,12 +69,12 @@ def is_followed(uow: UnitOfWork, case_id: UUID) -> bool:
     return bool(uow.store(MergedStore).get(case_id)) or any(each.affected for each in supporters)
 
 
-def get_current_grid(uow: UnitOfWork, case: Case) -> Grid:
-    """Return the grid in which a case lies, even if that is no longer in force."""
-    if (grid := find_grid(uow, case.place.grid)) is not None:
-        return grid
+def get_current_area(uow: UnitOfWork, case: Case) -> Area:
+    """Return the area in which a case lies, even if that is no longer in force."""
+    if (area := find_area(uow, case.place.grid)) is not None:
+        return area
     district = find_district_code(uow.connection) or case.number.partition("-")[0]
-    return Grid(code=case.place.grid, community=case.place.community, district=district)
+    return Area(code=case.place.grid, community=case.place.community, district=district)
 
 
 def load_staff(uow: UnitOfWork, case: Case) -> tuple[str, ...]:

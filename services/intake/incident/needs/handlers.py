@@ -25,7 +25,7 @@ from services.intake.case.model.states import UNRESOLVED
 from services.intake.case.steps import later_danger
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.case.store.repository import OF_CASE
-from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
+from services.intake.case.store.saving import get_current_area, load_for_command, save, take_case_number
 from services.intake.danger.handlers import confirm
 from services.intake.incident.needs.repository import HelpRequests
 from services.intake.recognition.recogniser import Recognition
@@ -69,7 +69,7 @@ def _raise_danger(case: Case, text: str, uow: UnitOfWork) -> UUID:
 
 def _report_apart(case: Case, uow: UnitOfWork) -> Case:
     """Create a case for the danger of a report that stays in its incident."""
-    grid = get_current_grid(uow, case)
+    grid = get_current_area(uow, case)
     second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, _NEEDS_HELP, len(_NEEDS_HELP))
     outcome = later_danger.report(
         Outcome(case, (), ()), second, Recognition("", certain=True), (), now=uow.now

@@ -19,7 +19,7 @@ from services.intake.case.model.proceeding import get_mediation
 from services.intake.case.model.validation import clean_text
 from services.intake.case.steps.splitting import SecondCase
 from services.intake.case.store.repository import OF_CASE
-from services.intake.case.store.saving import get_current_grid, save, take_case_number
+from services.intake.case.store.saving import get_current_area, save, take_case_number
 from services.intake.proceedings.common.loading import load_for_caller
 from services.intake.proceedings.mediation import steps, violence
 from services.intake.proceedings.mediation.other_parties import mark_danger
@@ -82,7 +82,7 @@ def _report_separately(
     to_police: bool = True,
 ) -> None:
     """Report violence or a danger from a dispute as a separate case."""
-    grid = get_current_grid(uow, dispute)
+    grid = get_current_area(uow, dispute)
     category = find_category_serving(uow, Purpose.VIOLENCE) if to_police else None
     # Without the category, nothing else would tell the dispatcher why there is a second case.
     reason = violence.FOR_POLICE if to_police and category is None else ""

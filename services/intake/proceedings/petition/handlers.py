@@ -29,7 +29,7 @@ from services.intake.case.model.states import State, Step
 from services.intake.case.steps import alarms, splitting
 from services.intake.case.store import reads
 from services.intake.case.store.repository import OF_CASE, CaseStore
-from services.intake.case.store.saving import get_current_grid, load_for_command, save, take_case_number
+from services.intake.case.store.saving import get_current_area, load_for_command, save, take_case_number
 from services.intake.proceedings.petition import rules, steps
 from services.intake.recognition.repository import get_recogniser
 from services.wording import fit_text
@@ -64,7 +64,7 @@ def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> 
     text, review_id = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH), uuid5(case.case_id, "review")
     if uow.store(CaseStore).get(review_id) is not None:
         raise Conflict("a review has been requested already; add your words to that case")
-    grid = get_current_grid(uow, case)
+    grid = get_current_area(uow, case)
     request = splitting.SecondCase(review_id, take_case_number(uow, grid.district), grid, text)
     review = steps.build_review_case(case, actor, request, answer=_load_written_answer(case, uow))
     review = alarms.flag_report(review, get_recogniser(uow).recognise(text), now=uow.now)

@@ -16,6 +16,7 @@ def needs_dispatcher(case: Case, timeline: Sequence[Entry]) -> bool:
     """Return whether a person must read a report, however clear its department is."""
     is_touched = any(each.step not in {Step.REPORT, Step.ADD_EVIDENCE} for each in timeline)
     is_unverified = any("guest" in each.detail or "place_in_doubt" in each.detail for each in timeline)
+    is_unverified |= case.place.mention is not None
     is_delicate = case.danger.needs_reader or case.is_private_matter or case.unheard or case.may_accuse_unread
     return is_delicate or is_unverified or is_touched or bool(case.split_with) or not case.report.typed_text
 

@@ -153,8 +153,6 @@ def test_a_report_without_a_grid_is_stored_once_even_if_another_grid_is_found_fo
     assert first == moved == lost
     view = get_case(intake.database, RESIDENT, GetCase(case_id=receipt(first).case_id))
     assert view.grid == "c01-g01"
-    (unclear,) = intake.ask((a_report(grid=UNSET), RESIDENT))
-    assert code_of(unclear) == "place_unclear"
 
 
 def test_a_report_that_names_two_matters_becomes_two_cases_that_are_both_counted(intake: Intake) -> None:

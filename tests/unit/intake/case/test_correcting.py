@@ -11,7 +11,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.errors import ForeignGrid
 from services.intake.case.model.states import State
 from services.intake.case.steps.corrections import correct_place
-from services.intake.reference.values import Grid
+from services.intake.reference.values import Area
 from services.refusals import EvidenceMissing, TextTooShort, UnknownGrid
 from tests.unit.intake.asked import REASON, a_correction
 from tests.unit.intake.builders import (
@@ -26,11 +26,11 @@ from tests.unit.intake.builders import (
 )
 
 BESIDE = Point(longitude_deg=LAMP_POST.longitude_deg, latitude_deg=LAMP_POST.latitude_deg + 0.0051)
-OTHER = Grid(code="c02-g01", community="c02", district="140303")
+OTHER = Area(code="c02-g01", community="c02", district="140303")
 
 
 def correct(
-    by: Principal = WORKER, *, case: Case | None = None, found: Grid | None = None, **fields: Any
+    by: Principal = WORKER, *, case: Case | None = None, found: Area | None = None, **fields: Any
 ) -> Outcome:
     return correct_place(case or a_case(state=State.ANSWERED), a_correction(**fields), by, found, now=NOW)
 

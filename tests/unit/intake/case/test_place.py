@@ -10,7 +10,7 @@ from contracts.vocabulary import Building, ChosenPlace, Name, Point
 from services.intake.case.access.disclosure import OF_OTHER_RESIDENTS, hide_unreadable
 from services.intake.case.model.case import Case
 from services.intake.case.steps.corrections import correct_place
-from services.intake.reference.values import Grid
+from services.intake.reference.values import Area
 from tests.unit.intake.asked import a_correction
 from tests.unit.intake.builders import DISPATCHER, LAMP_POST, NOW, reported
 
@@ -24,7 +24,7 @@ FLAT = ChosenPlace(
 )
 BUILDING = ChosenPlace(grid="c01-g01", building=FIVE, name=FIVE.name.zh, point=LAMP_POST)
 NINE = Building(code="c02-g01-s09", name=Name(zh="四矿小区9号楼", en="Mine 4, building 9"))
-OTHER_GRID = Grid(code="c02-g01", community="c02", district="140303")
+OTHER_GRID = Area(code="c02-g01", community="c02", district="140303")
 BEIJING = Point(longitude_deg=116.4, latitude_deg=39.9)
 AT_THE_DOOR = Point(longitude_deg=LAMP_POST.longitude_deg, latitude_deg=LAMP_POST.latitude_deg + 0.0003)
 

@@ -4,7 +4,7 @@ import pytest
 
 from chassis.local_time import to_local_day
 from contracts.registry.events import Tier
-from services.intake.reference.values import Grid, Place
+from services.intake.reference.values import Area, Place
 
 DAY = date(2026, 3, 2)
 
@@ -22,7 +22,7 @@ def a_place(**fields: object) -> Place:
 
 
 def test_a_grid_stands_in_a_community_of_a_district() -> None:
-    assert a_place().as_grid(DAY) == Grid(code="c01-g01", community="c01", district="140303")
+    assert a_place().as_grid(DAY) == Area(code="c01-g01", community="c01", district="140303")
 
 
 @pytest.mark.parametrize("tier", [Tier.DISTRICT, Tier.COMMUNITY, Tier.BUILDING])
