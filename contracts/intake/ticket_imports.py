@@ -176,6 +176,7 @@ class RowContent(msgspec.Struct, frozen=True, kw_only=True):
 
     row: int
     number: str
+    title: str
     text: str
     plain_text: str | None
     address: str

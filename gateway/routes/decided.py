@@ -33,7 +33,7 @@ def add_decision(view: CaseView) -> CaseView:
     page = found.assemblies.get(work.origin_id, work.origin_id)
     path = f"{_PAGES[work.origin]}/{page}" if work.origin in _PAGES else None
     decision = CaseDecision(origin=work.origin, origin_id=work.origin_id, due_on=work.due_on, path=path)
-    return replace(view, text=work.text, decision=decision)
+    return replace(view, text=work.text, excerpt=work.text[:EXCERPT_CHARACTERS], decision=decision)
 
 
 def add_decisions_to_excerpts[Listed: CaseExcerpt | CaseSummary](

@@ -1,6 +1,5 @@
 """Finds the rows of the city's file in which a life may be in danger, whatever else is wrong with them."""
 
-import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
@@ -14,7 +13,6 @@ from gateway.tickets.parsing import TicketRow
 from gateway.tickets.secrecy import mark_secrecy
 from gateway.tickets.sheet import Sheet
 
-_TITLE = re.compile("标题|主题|摘要|title|subject", re.IGNORECASE)
 _MAX_NAME_LENGTH = 4
 
 
@@ -76,14 +74,14 @@ def _list_passages_to_check(line: Line, sheet: Sheet, match: RowMatch | None) ->
 
 
 def _build_danger_row(line: Line, headings: Mapping[str, str], found: set[str]) -> DangerRow:
-    """Build a `DangerRow`, appending the row's title and the dangers in other cells to its text."""
+    """Build a `DangerRow`, appending the dangers in other cells to its text."""
     ticket, faults = parsing.read_ticket(line)
     if line.differing:
         faults.append(SheetFault(row=line.number, cause=SheetCause.COLUMNS_DIFFER))
     further = (
         f"{heading or '其他'}：{text}"
         for text, heading in headings.items()
-        if text and (text in found or _TITLE.search(heading)) and text not in ticket.text.split(REMARKS)
+        if text in found and text not in (ticket.title, *ticket.text.split(REMARKS))
     )
     ticket = ticket._replace(text=REMARKS.join((ticket.text, *further)).strip()[:MAX_TEXT_LENGTH])
     passages = tuple(each for each in headings if each in found)

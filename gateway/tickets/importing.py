@@ -22,6 +22,7 @@ from contracts.intake.commands.hotline import (
     UpdateTicket,
 )
 from contracts.intake.ticket_imports import ReturnedTicket, SheetCause, SheetFault, TicketChange
+from contracts.intake.titles import add_title, build_headline
 from contracts.intake.views.hotline import HistoricalCase, SheetKind, TicketReceipt
 from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import Procedure
@@ -76,7 +77,10 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         report = _run_import(sheet, entries, changes, faults, key)
     samples = (
         RowSample(
-            number=each.number, excerpt=each.text[:EXCERPT_CHARACTERS], address=each.address, at=each.due_at
+            number=each.number,
+            excerpt=build_headline(add_title(each.title, each.text)),
+            address=each.address,
+            at=each.due_at,
         )
         for each in (tickets[row] for row in plan.accepted[:_SAMPLES])
     )
@@ -213,6 +217,9 @@ def _import_entry(entry: Entry, key: UUID, faults: list[SheetFault]) -> TicketRe
         displaces=planned.displaces or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
         quotes=planned.quotes or msgspec.UNSET,
+        title=ticket.title or msgspec.UNSET,
+        source=ticket.source or msgspec.UNSET,
+        kind=ticket.kind or msgspec.UNSET,
     )
     try:
         if danger is None:

@@ -18,7 +18,10 @@ class TicketRecord(msgspec.Struct, frozen=True, kw_only=True):
     """A ticket of the city. Without `number` or `text`, its row is faulty and the others are imported."""
 
     number: str = ""
+    title: str = ""
     text: str = ""
+    source: Annotated[str, described("How it reached the city, such as 市长信箱.")] = ""
+    kind: Annotated[str, described("Such as 咨询 or 投诉.")] = ""
     address: str = ""
     place: Annotated[str, described("The code or name of a grid or a community.")] = ""
     reported: _Time = ""

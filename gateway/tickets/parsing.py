@@ -23,7 +23,7 @@ from contracts.intake.views.hotline import REMARKS, HistoricalCase, normalise_ti
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
 _MAX_NUMBER_LENGTH = _MAX_NAME_LENGTH = 64
-_MAX_URGENCY_LENGTH = 20
+_MAX_LABEL_LENGTH, _MAX_TITLE_LENGTH = 20, 200
 # A spreadsheet keeps 15 digits of a number.
 _EXACT_DIGITS = 15
 _ROUNDED = re.compile(r"\d([.,]\d+)?e\+\d+|\d+[.,]\d+e\d+|#.*", re.IGNORECASE)
@@ -64,6 +64,9 @@ class TicketRow(NamedTuple):
     due_at: datetime | None
     confidential: bool
     urgency: str
+    title: str = ""
+    source: str = ""
+    kind: str = ""
 
 
 class _FaultyRowError(Exception):
@@ -105,7 +108,7 @@ def choose_fault(line: Line, faults: Sequence[SheetFault]) -> SheetFault | None:
 def read_ticket[T](line: Line) -> tuple[TicketRow, list[SheetFault]]:
     """Return a ticket with the cells that can be read, and the faults of the others.
 
-    A deadline without an hour ends with its day.
+    A deadline without an hour, or at 0:00, ends with its day. A row with only a title has it as its text.
     """
     faults = [SheetFault(row=line.number, cause=SheetCause.SURPLUS)] if line.shifted else []
 
@@ -132,6 +135,9 @@ def read_ticket[T](line: Line) -> tuple[TicketRow, list[SheetFault]]:
         due_at=read_moment(line, "due", otherwise=_END_OF_DAY),
         confidential="confidential" in line.cells,
         urgency=_read_urgency(line),
+        title=" ".join(cut("title", _MAX_TITLE_LENGTH).split()),
+        source=cut("source", _MAX_LABEL_LENGTH),
+        kind=cut("kind", _MAX_LABEL_LENGTH),
     )
     return ticket, faults
 
@@ -190,7 +196,7 @@ def _read_number(line: Line) -> str:
 
 
 def _read_text(line: Line) -> str:
-    text = _read_short_text(line, "text", MAX_TEXT_LENGTH)
+    text = _read_short_text(line, "text" if line.text("text") else "title", MAX_TEXT_LENGTH)
     if not text:
         raise _FaultyRowError(SheetCause.NO_TEXT)
     if remarks := _read_short_text(line, "remarks", max(0, MAX_TEXT_LENGTH - len(text + REMARKS))):
@@ -206,7 +212,7 @@ def _read_phone(line: Line) -> str | None:
 
 
 def _read_urgency(line: Line) -> str:
-    said = remove_caller(line.text("urgency") or "", line)[:_MAX_URGENCY_LENGTH]
+    said = remove_caller(line.text("urgency") or "", line)[:_MAX_LABEL_LENGTH]
     return {"是": "紧急", "否": "一般"}.get(said, said)
 
 
@@ -255,7 +261,9 @@ def read_moment(line: Line, column: str, *, otherwise: timedelta = timedelta()) 
         if day is None or not 1990 <= day.year < 2100:  # noqa: PLR2004 - no such system is older
             return None
         if clock:
-            return _on_the_clock(day, clock)
+            moment = _on_the_clock(day, clock)
+            # Platforms write a mere day with a time of zero. With a zone, an instant is meant.
+            return moment + otherwise if moment.time() == time() and not clock["zone"] else moment
     except Unreadable, ValueError:
         return None
     if serial := _SERIAL.fullmatch(plain):

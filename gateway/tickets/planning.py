@@ -77,6 +77,7 @@ def fetch_changes(planned: PlannedSheet, rows: Iterable[int], key: UUID) -> list
         asks.RowContent(
             row=each.row,
             number=each.number,
+            title=each.title,
             text=each.text,
             plain_text=parsing.read_ticket(danger.line)[0].text if danger else None,
             address=each.address,

@@ -15,7 +15,7 @@ from contracts.intake.views.hotline import hash_ticket_text
 from contracts.intake.views.ticket_returns import AGAIN, COUNT_MARK, RETURN_LABEL, TIME_MARK, ReturnNotice
 from contracts.limits import MAX_TEXT_LENGTH
 from gateway.tickets import parsing
-from gateway.tickets.sheet import Sheet
+from gateway.tickets.sheet import INSTRUCTIONS, Sheet
 
 _IS_AGAIN = re.compile(AGAIN)
 # These are also said of a ticket that the district has sent back.
@@ -45,32 +45,46 @@ def use_return_deadline(line: Line) -> Line:
 
 def _read_status(line: Line, sheet: Sheet) -> str:
     """Return what a row's status columns affirm. A yes stands for its heading, such as 是否重办."""
-    said = []
-    for position, heading, name in sheet.heading.columns if sheet.columns["status"] else ():
-        if position < len(line.row) and (name == "status" or (not name and _STATUS_HEADING.search(heading))):
+    said, is_left_out = [], sheet.match.overrides.get("status") == ""
+    reads_others = sheet.columns["status"] or (sheet.columns["kind"] and not is_left_out)
+    for position, heading, name in sheet.heading.columns:
+        is_other = reads_others and not name and _STATUS_HEADING.search(heading)
+        if position < len(line.row) and (name in {"status", "kind"} or is_other):
             text = to_half_width(compact(line.row[position].text))
             said.append(compact(heading).replace("是否", "") if text.lower() in _YES else text)
     return " ".join(each for each in said if not _IS_DENIED.search(each))
 
 
+def _shares_reason_column(sheet: Sheet) -> bool:
+    """Return whether ordinary tickets have words in the column of reasons too, so that those mark nothing."""
+    heading = compact(sheet.columns["return_reason"])
+    if _IS_AGAIN.search(heading) or _IS_BACK.search(heading) or "return" in heading.lower():
+        return False
+    has_other_signs = any(sheet.columns[each] for each in ("status", "kind", "returned", "return_count"))
+    return has_other_signs or any(each in heading for each in INSTRUCTIONS)
+
+
 def read(line: Line, sheet: Sheet) -> tuple[RowWords, ReturnRow]:
     """Return what intake matches a line by, and what the line says of a return, if it is one."""
     ticket, labelled = parsing.read_ticket(line)[0], _find_labelled_reason(line)
-    reason = parsing.remove_caller(line.text("return_reason") or labelled or "", line)[:MAX_TEXT_LENGTH]
+    is_shared = _shares_reason_column(sheet)
+    stated = None if is_shared and labelled else line.text("return_reason")
+    reason = parsing.remove_caller(stated or labelled or "", line)[:MAX_TEXT_LENGTH]
     count = re.sub(r"\D", "", to_half_width(line.text("return_count") or "").partition(".")[0]).lstrip("0")
     facts = {
-        "reason:": reason if line.text("return_reason") else _get_lasting_part(reason),
+        "reason:": reason if stated else _get_lasting_part(reason),
         TIME_MARK: str(parsing.read_moment(line, "returned") or ""),
         COUNT_MARK: count,
     }
     status, suffix = _read_status(line, sheet), _SUFFIX.fullmatch(to_half_width(ticket.number))
     is_explicit = bool(count or labelled is not None or _IS_AGAIN.search(status))
+    has_sign = facts[TIME_MARK] or (reason and not is_shared) or _IS_BACK.search(status)
     words = RowWords(
         number=ticket.number,
         text=ticket.text,
         base=suffix["base"] if suffix else None,
         names_return=bool(suffix and suffix["word"]),
-        is_marked=is_explicit or any(facts.values()) or bool(_IS_BACK.search(status)),
+        is_marked=is_explicit or bool(has_sign),
     )
     marks = tuple(_mark(name, value) for name, value in facts.items() if value)
     notice = ReturnNotice(marks=marks, due_at=ticket.due_at, is_explicit=is_explicit)
@@ -97,17 +111,23 @@ def _get_lasting_part(labelled: str) -> str:
 
 def _find_labelled_reason(line: Line) -> str | None:
     """Return what follows a label such as 【退回重办】, unless that is the whole text; None without one."""
-    for column in ("remarks", "text"):
+    for column in ("remarks", "text", "title"):
         text = line.text(column) or ""
         if label := RETURN_LABEL.search(text):
-            return "" if column == "text" and not label.start() else text[label.end() :].strip()
+            return (
+                ""
+                if column == "title" or (column == "text" and not label.start())
+                else text[label.end() :].strip()
+            )
     return None
 
 
 def list_quoted(line: Line, number: str) -> list[str]:
     """Return what may be other tickets' numbers. The cells are read before their numbers are masked."""
     suffix = _SUFFIX.fullmatch(to_half_width(number))
-    words = to_half_width(" ".join(line.text(each) or "" for each in ("text", "remarks", "return_reason")))
+    words = to_half_width(
+        " ".join(line.text(each) or "" for each in ("title", "text", "remarks", "return_reason"))
+    )
     in_words = (each for each in _NUMBER.findall(words) if len(each) >= _MIN_QUOTED)
     stated = _NUMBER.findall(to_half_width(line.text("earlier") or ""))
     return [*([suffix["base"]] if suffix else []), *stated, *in_words][:_MAX_QUOTES]

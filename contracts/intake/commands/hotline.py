@@ -88,6 +88,9 @@ class ImportTicket(IntakeCommand[TicketReceipt]):
     displaces: Renumbering | UnsetType = UNSET
     urgency: str | UnsetType = UNSET
     quotes: tuple[str, ...] | UnsetType = UNSET
+    title: str | UnsetType = UNSET
+    source: str | UnsetType = UNSET
+    kind: str | UnsetType = UNSET
 
 
 class RaiseTicketDanger(IntakeCommand[TicketReceipt]):

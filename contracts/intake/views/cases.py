@@ -147,7 +147,7 @@ class CaseBase(msgspec.Struct, frozen=True, kw_only=True):
 class CaseSummary(CaseBase, frozen=True, kw_only=True):
     """A case in a list.
 
-    `excerpt` is the beginning of its text, `address` is None if the caller may not know the exact place,
+    `excerpt` is its title or first words, `address` is None if the caller may not know the exact place,
     and `mine` says whether the caller reported it. `picture` is the id of its first photo or video, and
     `preview` that picture as a `data:` URL of at most 1,200 bytes, which the gateway adds. `asks_you` is
     true while a question waits for the caller's answer, and `asks_if_fixed` while their merged case waits
@@ -373,13 +373,16 @@ class CityDeadlineChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CityTicket(msgspec.Struct, frozen=True, kw_only=True):
-    """The number, deadline and urgency that the city's 12345 platform has given a case."""
+    """What the city's 12345 platform says of a case. `source`, `kind` and `urgency` are in its words."""
 
     number: str
     due_at: datetime | None
     changes: tuple[CityDeadlineChange, ...] = ()
     former_numbers: tuple[str, ...] = ()
     urgency: str = ""
+    source: str = ""
+    kind: str = ""
+    received_at: datetime | None = None
 
 
 class TimeClaim(msgspec.Struct, frozen=True, kw_only=True):
@@ -436,11 +439,15 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     `city_returns` are the tickets that the city has sent back, the case's own or those of merged reports.
     `linked_tickets` has only cases that the caller may read.
 
+    A `title` is also the first line of `text`, after 【标题】. `excerpt` is what lists show.
+
     For decided work, `text` is that of the resolution, and the gateway adds the `decision`.
     """
 
     kind: str | None
     text: str
+    title: str | UnsetType = UNSET
+    excerpt: str = ""
     address: str | None
     point: Point | None
     occurred_at: datetime

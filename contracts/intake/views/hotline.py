@@ -115,7 +115,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     false while the danger is merely possible. `withheld` is true if the caller may not read the report, and
     `excerpt` is then not taken from the ticket's text. Otherwise `text_digest` is a hash of the text, for
     detecting changes. `urgency` is worded as the city's platform words it. A confidential case has neither
-    `category` nor `grid`.
+    `category` nor `grid`. `excerpt` and `text_digest` leave out the title; `headline` is what lists show.
     """
 
     ticket: str
@@ -123,6 +123,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     case_id: UUID
     number: str
     excerpt: str
+    headline: str = ""
     handled_as: UUID
     state: str
     lead: str | None

@@ -14,7 +14,7 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.history import MAX_OPEN_ENTRIES, HistoryEntry, HistoryKind, HistoryPart, HistorySubject
 from contracts.intake.history_queries import ListCaseHistory
-from contracts.limits import EXCERPT_CHARACTERS
+from contracts.intake.titles import build_headline
 from contracts.procedures import Procedure
 from contracts.vocabulary import Role
 from services.intake.case.lifecycle.time_limits import Wait
@@ -93,7 +93,7 @@ def _build_entry(
         id=case.case_id,
         case_id=case.case_id,
         number=case.number,
-        title=application.item.name if application else case.report.text[:EXCERPT_CHARACTERS],
+        title=application.item.name if application else build_headline(case.report.text),
         state=case.state,
         is_open=is_open,
         at=case.report.reported_at,

@@ -38,7 +38,8 @@ SELECT case_id, number AS ticket, is_earlier, is_return FROM (
 ) AS link LEFT JOIN city_ticket USING (case_id) ORDER BY is_earlier DESC, number
 """)
 _CITY_TICKET = sa.text(
-    "SELECT number, due_at, changes, former_numbers, urgency FROM city_ticket WHERE case_id = :case_id"
+    "SELECT number, due_at, changes, former_numbers, urgency, source, kind, received_at "
+    "FROM city_ticket WHERE case_id = :case_id"
 )
 
 

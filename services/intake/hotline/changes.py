@@ -17,6 +17,7 @@ from chassis.principal import Principal
 from chassis.processing.commands import command
 from chassis.refusal import Forbidden
 from contracts.intake.commands.hotline import AddTicketChanges
+from contracts.intake.titles import split_title
 from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
@@ -62,8 +63,11 @@ def find_changed(database: Database, principal: Principal, wordings: list[AddTic
 
 def _list_additions(ticket: Ticket, case: Case, wording: AddTicketChanges) -> list[str]:
     """Return the texts that tell a case what is new in a wording."""
-    said = [case.report.text, *(each.text for each in case.report.additions)]
-    sentences = _split_sentences(wording.text)
+    title, body = split_title(case.report.text)
+    said = [title, body, *(each.text for each in case.report.additions)]
+    # A case without a title came from a file whose titles were not read, so a title is no news to it.
+    new_title, new_body = split_title(wording.text)
+    sentences = _split_sentences(new_title if title else "") | _split_sentences(new_body)
     # The city's file still has the erased words, which must not come back.
     if not (case.report.text and sentences) or any(BLACK in each for each in (*said, case.place.address)):
         return []

@@ -23,6 +23,7 @@ from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.hotline import ImportTicket, RaiseTicketDanger
 from contracts.intake.guessed_place import GUESSED
 from contracts.intake.hotline_queries import RecogniseDangers
+from contracts.intake.titles import split_title
 from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
@@ -145,7 +146,11 @@ def _was_blacked_out(passage: str, case: Case) -> bool:
 
 def _list_raised_texts(case: Case) -> list[str]:
     """Return the parts of a case's texts, if the case was ever reported as a danger."""
-    said = (case.report.text, case.place.address, *(each.text for each in case.report.additions))
+    said = (
+        *split_title(case.report.text),
+        case.place.address,
+        *(each.text for each in case.report.additions),
+    )
     return [] if case.danger.status is None else [part for each in said for part in each.split(REMARKS)]
 
 
@@ -167,6 +172,7 @@ def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork)
         row,
         case_id=uuid7(),
         text=_join_passages([text, f"原案件 {case.number}"], uow)[0],
+        title="",
         occurred_at=None,
         grid=case.place.grid if find_area(uow, case.place.grid) else row.grid,
         address=case.place.address or row.address,

@@ -21,6 +21,7 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import ChangeTicketDeadline, ImportTicket, UpdateTicket
 from contracts.intake.hotline_queries import FindTickets, GetTicketCaller
+from contracts.intake.titles import add_title, build_headline, split_title
 from contracts.intake.views.cases import Channel, CityDeadlineChange, ReporterToCall
 from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import (
@@ -66,6 +67,9 @@ tickets = sa.Table(
     sa.Column("changes", JSONB, nullable=False, server_default="[]"),
     sa.Column("former_numbers", JSONB, nullable=False, server_default="[]"),
     sa.Column("urgency", sa.Text, nullable=False, server_default=""),
+    sa.Column("source", sa.Text, nullable=False, server_default=""),
+    sa.Column("kind", sa.Text, nullable=False, server_default=""),
+    sa.Column("received_at", TIMESTAMP(timezone=True)),
     sa.Column("returns", JSONB, nullable=False, server_default="[]"),
     sa.Column("address_marks", JSONB, nullable=False, server_default="[]"),
     # One more each time that the city returns the ticket. Each round needs a reply of its own.
@@ -126,7 +130,7 @@ class Links(TableJournal[Link], table=links):
 
 
 class Ticket(msgspec.Struct, frozen=True, kw_only=True):
-    """The city's number, deadline and urgency of a case."""
+    """What the city says of a case, apart from the caller's words."""
 
     key: str
     number: str
@@ -135,6 +139,9 @@ class Ticket(msgspec.Struct, frozen=True, kw_only=True):
     changes: tuple[DeadlineChange, ...] = ()
     former_numbers: tuple[str, ...] = ()
     urgency: str = ""
+    source: str = ""
+    kind: str = ""
+    received_at: datetime | None = None
     round: int = 1
     returns: tuple[Return, ...] = ()
     address_marks: tuple[str, ...] = ()
@@ -162,7 +169,7 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
 
 
 def attach(command: ImportTicket, case_id: UUID, uow: UnitOfWork) -> None:
-    """Give a case the number, deadline and urgency of a ticket, and link it to the tickets that it quotes."""
+    """Give a case its ticket, and link it to the tickets that it quotes."""
     number, urgency = clean_text(command.ticket, "ticket"), clean_text(command.urgency or "", "urgency")
     ticket = Ticket(
         key=normalise_ticket_number(number),
@@ -170,6 +177,9 @@ def attach(command: ImportTicket, case_id: UUID, uow: UnitOfWork) -> None:
         case_id=case_id,
         due_at=command.due_at,
         urgency=urgency,
+        source=clean_text(command.source or "", "source"),
+        kind=clean_text(command.kind or "", "kind"),
+        received_at=command.occurred_at,
         address_marks=(mark_address(command.address),),
     )
     quoted = (uow.store(Tickets).get(normalise_ticket_number(each)) for each in command.quotes or ())
@@ -190,7 +200,7 @@ def build_report(command: ImportTicket, *, now: datetime) -> ReportCase:
         command_id=command.command_id,
         case_id=command.case_id,
         grid=command.grid,
-        text=command.text,
+        text=add_title(command.title or "", command.text),
         address=command.address,
         occurred_at=min(command.occurred_at or now, now),
         channel=Channel.HOTLINE,
@@ -300,12 +310,14 @@ def _build_view(
     seen = hide_unreadable(case, disclosure)
     withheld = disclosure.access is not Access.ORIGINAL
     is_open = not (withheld or case.confidential or main.confidential)
+    body = split_title(seen.report.text)[1]
     return TicketCase(
         ticket=ticket.number,
         due_at=ticket.due_at,
         case_id=case.case_id,
         number=case.number,
-        excerpt=seen.report.text[:EXCERPT_CHARACTERS],
+        excerpt=body[:EXCERPT_CHARACTERS],
+        headline=build_headline(seen.report.text),
         handled_as=main.case_id,
         state=main.state,
         lead=main.work.lead,
@@ -318,7 +330,7 @@ def _build_view(
         certain=main.certain if is_live(main) else msgspec.UNSET,
         withheld=withheld,
         # The city's file still has the erased words, which must not be offered as a new wording.
-        text_digest=None if withheld or BLACK in seen.report.text else hash_ticket_text(seen.report.text),
+        text_digest=None if withheld or BLACK in seen.report.text else hash_ticket_text(body),
         confidential=case.confidential or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
         category=(is_open and main.classification.category) or msgspec.UNSET,

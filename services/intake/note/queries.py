@@ -10,8 +10,8 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, NotFound
 from contracts.intake.queries import ListEarlierCases, ListNotes
+from contracts.intake.titles import build_headline
 from contracts.intake.views import notes as views
-from contracts.limits import EXCERPT_CHARACTERS
 from services.distance import compute_bounding_box
 from services.intake.case.access.authority import is_staff_for
 from services.intake.case.access.disclosure import may_read
@@ -118,7 +118,7 @@ def _build_earlier_views(cases: Iterable[Case], principal: Principal) -> tuple[v
         views.EarlierCase(
             case_id=case.case_id,
             number=case.number,
-            excerpt=case.report.text[:EXCERPT_CHARACTERS],
+            excerpt=build_headline(case.report.text),
             state=case.state,
             category=case.classification.category,
             meaning=case.meaning,

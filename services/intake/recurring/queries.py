@@ -5,8 +5,8 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
+from contracts.intake.titles import build_headline
 from contracts.intake.views.recurring import ProblemCase, RecurringProblem, RecurringProblems
-from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.access.authority import may_see_location
 from services.intake.case.access.disclosure import may_read
 from services.intake.case.model.case import Case
@@ -51,7 +51,7 @@ def _build_case_view(case: Case, principal: Principal) -> ProblemCase:
     return ProblemCase(
         case_id=case.case_id,
         number=case.number,
-        excerpt=case.report.text[:EXCERPT_CHARACTERS] if may_read(principal, case) else "",
+        excerpt=build_headline(case.report.text) if may_read(principal, case) else "",
         state=case.state,
         reported_at=case.report.reported_at,
         closed_at=case.ending.closed_at,

@@ -10,6 +10,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from chassis.folding import match_both_scripts
+from contracts.intake.titles import TITLE_LABEL, build_headline, split_title
 from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.search.terms import normalise
 
@@ -100,11 +101,18 @@ def find_matches(meaning: Meaning, text: str) -> tuple[str, ...]:
 
 
 def cut_excerpt(text: str, words: Collection[str]) -> str:
-    """Return an excerpt that starts just before the first matching word, so that one line shows the match."""
-    found = (re.search(match_both_scripts(re.escape(word)), text, re.IGNORECASE) for word in words)
-    first = min((each.start() for each in found if each), default=0)
-    shown = text if first <= 2 * _BEFORE_MATCH else f"…{text[first - _BEFORE_MATCH :]}"
-    return shown[:EXCERPT_CHARACTERS]
+    """Return a text's headline. If that shows no matching word in one line, start just before the first."""
+    patterns = [re.compile(match_both_scripts(re.escape(word)), re.IGNORECASE) for word in words]
+    title, headline = split_title(text)[0], build_headline(text)
+
+    def find(within: str) -> int | None:
+        return min((found.start() for each in patterns if (found := each.search(within))), default=None)
+
+    early, first = find(headline), find(text)
+    if first is None or (early is not None and (title or early <= 2 * _BEFORE_MATCH)):
+        return headline
+    start = max(first - _BEFORE_MATCH, len(TITLE_LABEL + title) + 1 if title else 0)
+    return (f"{title}…{text[start:]}" if start else text)[:EXCERPT_CHARACTERS]
 
 
 @lru_cache(maxsize=1)

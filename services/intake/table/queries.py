@@ -17,9 +17,9 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
 from contracts.intake.table import GetTablePage, ListExportedCases, TableFilters
+from contracts.intake.titles import build_headline
 from contracts.intake.views.cases import CasePart
 from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCase, ExportedCases, TablePage, TableRow
-from contracts.limits import EXCERPT_CHARACTERS
 from services.intake.case.access.conditions import is_visible, split_visible
 from services.intake.case.access.disclosure import find_any_disclosure, hide_unreadable
 from services.intake.case.access.withheld import list_withheld
@@ -212,7 +212,7 @@ def _build_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> T
     derived: dict[str, Any] = {
         "step": SIX_STEPS[case.state],
         "attempts": len(case.work.attempts),
-        "excerpt": case.report.text[:EXCERPT_CHARACTERS],
+        "excerpt": build_headline(case.report.text),
         "address": case.place.address or None,
         "mine": case.is_reported_by(principal.account),
         "counts": counts,

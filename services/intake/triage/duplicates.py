@@ -11,8 +11,8 @@ from sqlalchemy import Connection
 
 from chassis.data.sql import Query, inline, is_one_of, text_at
 from chassis.local_time import to_local_day
+from contracts.intake.titles import build_headline
 from contracts.intake.views.cases import SimilarCase
-from contracts.limits import EXCERPT_CHARACTERS
 from contracts.vocabulary import Point
 from services.distance import compute_bounding_box
 from services.intake.case.model.case import Case
@@ -129,7 +129,7 @@ def _build_view(found: Match, community: str) -> SimilarCase:
     return SimilarCase(
         case_id=found.case.case_id,
         number=found.case.number,
-        excerpt=found.case.text[:EXCERPT_CHARACTERS],
+        excerpt=build_headline(found.case.text),
         distance_m=None if found.distance_m is None else round(found.distance_m),
         community=community,
         category=found.case.category,

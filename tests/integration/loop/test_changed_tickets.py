@@ -67,3 +67,22 @@ def test_a_return_that_is_not_imported_yet_is_exported_without_the_rejected_repl
 
     assert export("") == ("路灯已修复。", "路灯已修复。", "已确认")
     assert export("仍未修好") == (None, None, "未确认")
+
+
+def test_a_ticket_keeps_its_title_source_kind_and_time_of_receipt(desk):
+    origin = {"source": "市长信箱", "kind": "咨询"}
+    ticket, case = import_ticket(desk, title="夜里太黑", reported="2026-01-11 20:42", **origin)
+    view = desk.get(DISPATCHER, case)
+    assert (view["title"], view["excerpt"]) == ("夜里太黑", "夜里太黑")
+    assert view["text"] == f"【标题】夜里太黑\n{ticket['text']}"
+    assert view["city_ticket"].items() >= (origin | {"received_at": "2026-01-11T12:42:00Z"}).items()
+    assert view["reported_at"] > "2026-01-12"
+
+
+def test_only_a_changed_title_is_news_and_it_is_the_same_matter(desk):
+    ticket, case = import_ticket(desk, title="夜里太黑")
+    reports = [send(desk, ticket | {"title": each}) for each in ("夜里太黑", "", "老人摔倒过", "老人摔倒过")]
+    assert [(each["updated"], each["faulty"]) for each in reports] == [(0, 0), (0, 0), (1, 0), (0, 0)]
+    assert list_additions(desk, case) == ["市12345更新内容：老人摔倒过。"]
+    untitled, _ = import_ticket(desk)
+    assert send(desk, untitled | {"title": "夜里太黑"})["updated"] == 0

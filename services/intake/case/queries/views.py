@@ -7,6 +7,7 @@ import msgspec
 
 from chassis.masking import mask_numbers
 from chassis.principal import Principal
+from contracts.intake.titles import build_headline, split_title
 from contracts.intake.views.cases import (
     CaseExcerpt,
     CasePart,
@@ -17,7 +18,6 @@ from contracts.intake.views.cases import (
 )
 from contracts.intake.views.proceedings import PersonPart
 from contracts.intake.views.transcripts import Transcript
-from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import Procedure
 from contracts.readers import AS_HANDLER, AS_REPORTER, AS_STAFF, Readers
 from contracts.vocabulary import Evidence, MediaKind
@@ -65,6 +65,8 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
     shown |= {
         "traits": msgspec.UNSET if case.classification.category is None else case.traits,
         "step": SIX_STEPS[case.state],
+        "title": split_title(case.report.text)[0] or msgspec.UNSET,
+        "excerpt": build_headline(case.report.text),
         "address": case.place.address if disclosure.exactly else None,
         "mine": case.is_reported_by(principal.account),
         "danger_kinds": (is_own_danger and case.current_alarm.purposes) or msgspec.UNSET,
@@ -98,12 +100,12 @@ def list_transcripts(shown: Case, unheard: Collection[UUID]) -> tuple[Transcript
 
 
 def build_excerpt(case: Case, disclosure: Disclosure) -> CaseExcerpt:
-    """Return a case's list excerpt: the start of its text, its address, its first photo or video."""
+    """Return a case's list excerpt: its headline, its address, its first photo or video."""
     case = hide_unreadable(case, disclosure)
     pictures = (each.media_id for each in case.documents if each.kind in _PICTURES)
     return CaseExcerpt(
         case_id=case.case_id,
-        excerpt=case.report.text[:EXCERPT_CHARACTERS],
+        excerpt=build_headline(case.report.text),
         address=case.place.address if disclosure.exactly else None,
         picture=next(pictures, None),
         category=case.classification.category or msgspec.UNSET,

@@ -18,6 +18,7 @@ from contracts.intake.ticket_imports import (
     RowContent,
     TicketChange,
 )
+from contracts.intake.titles import add_title
 from contracts.intake.views.hotline import OWN_ANSWER, REMARKS, TicketCase
 from contracts.intake.views.ticket_returns import RETURN_LABEL, ReturnOutcome
 from contracts.states import CaseState
@@ -43,7 +44,7 @@ def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: 
             returned_as=found.number,
             reason=found.reason,
             notice=found.notice,
-            row_text=row.text,
+            row_text=add_title(row.title, row.text),
         )
     elif found and standing and standing.is_unclear(found.notice):
         change.unclear_return = _describe_return(row, found, case)
@@ -95,7 +96,11 @@ def _build_wording(row: RowContent, case: TicketCase, *, is_returned: bool) -> R
         # Remarks may grow after the reason of a return that is known.
         text = _remove_return(text, row.sent_back.reason if is_returned or not is_added else "")
     return RewordedTicket(
-        row=row.row, case_id=case.case_id, text=text, address=row.address, is_added=is_added
+        row=row.row,
+        case_id=case.case_id,
+        text=add_title(_remove_return(row.title, ""), text),
+        address=row.address,
+        is_added=is_added,
     )
 
 

@@ -14,9 +14,10 @@ from contracts.categories import Flag
 from contracts.intake.commands import petitions as commands
 from contracts.intake.commands.cases import CaseCommand
 from contracts.intake.proceeding_queries import ListOpenPetitions
+from contracts.intake.titles import build_headline
 from contracts.intake.views.cases import CaseReceipt
 from contracts.intake.views.petitions import OpenPetition, OpenPetitions
-from contracts.limits import EXCERPT_CHARACTERS, MAX_TEXT_LENGTH
+from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE, Procedure
 from services.intake.case.access.disclosure import find_department_disclosure, find_disclosure
 from services.intake.case.lifecycle.advancing import Actor
@@ -84,7 +85,7 @@ def list_open_petitions(database: Database, principal: Principal, _query: ListOp
         OpenPetition(
             case_id=each.case_id,
             number=each.number,
-            excerpt=each.report.text[:EXCERPT_CHARACTERS],
+            excerpt=build_headline(each.report.text),
             backlog=each.traits.has(Flag.BACKLOG),
             lead=each.work.lead,
             due_on=rules.get_next_due_day(each),

@@ -18,7 +18,10 @@ const zh = {
   },
   fields: {
     number: '编号',
+    title: '标题',
     text: '内容',
+    source: '来源',
+    kind: '类型',
     address: '地址',
     place: '网格或社区',
     reported: '反映时间',
@@ -167,7 +170,10 @@ const en: typeof zh = {
   },
   fields: {
     number: 'Number',
+    title: 'Title',
     text: 'Text',
+    source: 'Source',
+    kind: 'Kind',
     address: 'Address',
     place: 'Grid or community',
     reported: 'Reported at',

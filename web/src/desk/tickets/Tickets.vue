@@ -109,7 +109,7 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
               <ItemRow
                 :icon="Headset"
                 :to="`/cases/${ticket.case_id}`"
-                :title="inOneLanguage(ticket.excerpt ?? '') || ticket.number"
+                :title="inOneLanguage(ticket.headline ?? '') || ticket.number"
                 :facts="[...listMarks(ticket), describeState(ticket), ticket.ticket, ticket.urgency]"
                 :due="ticket.due_at && !isReplied(ticket) ? formatDeadline(ticket.due_at) : undefined"
                 :due-tone="isPast(ticket.due_at) ? 'late' : undefined"
