@@ -383,7 +383,8 @@ class GetExportChunk(IntakeQuery[ExportChunk]):
 class GetFigures(IntakeQuery[Figures]):
     """All figures for each group in a scope, from `since` up to, not including, `until`.
 
-    The groups of `street` are the names of street offices, each with the communities that belong to it today.
+    The groups of `street` are today's streets, and the communities that have none. A case whose place is only
+    known above the scope's level counts in a group with that place's code, or in `unknown`.
     `satisfaction` counts return visits, and `overall_satisfaction` also the ratings of merged reports.
     """
 

@@ -39,7 +39,9 @@ class TableFilters(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     handed_over: Annotated[bool, described("Handed over to you, and not archived yet.")] = False
     archivable: Annotated[bool, described("Closed, and the archivist can archive it now.")] = False
     figure: _Figure | None = None
-    scope: Annotated[str, one_of("district", "community", "department", "category", "grid")] | None = None
+    scope: (
+        Annotated[str, one_of("district", "street", "community", "department", "category", "grid")] | None
+    ) = None
     group: Code | None = None
     counts: Annotated[bool, described("Only cases in the figure's numerator, or only others.")] | None = None
     work: _Work | None = None

@@ -20,7 +20,7 @@ class FigureView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GroupFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The figures of one group: a community, a grid, a department, a category, or `*` for the district."""
+    """The figures of one group: a place, a department, a category, or `*` for the district's total."""
 
     group: str
     figures: tuple[FigureView, ...]
@@ -153,7 +153,7 @@ class GroupCount(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RankedGroup(msgspec.Struct, frozen=True, kw_only=True):
-    """A group's rank by one rate. Below the minimum volume `few` is true and `rank` null."""
+    """A group's rank by one rate. It is null below the minimum volume (`few`), and above a community."""
 
     group: str
     rank: int | None

@@ -8,10 +8,12 @@ from services.intake.reference.regrouping import Regrouping
 
 
 def build_group(rows: sa.FromClause, scope: Scope, places: Regrouping) -> Expression:
-    """Return the SQL for a row's group; `rows` have a column for each scope below the district."""
+    """Return the SQL for a row's group; `rows` have a community, a grid, a department and a category."""
     match scope:
         case Scope.DISTRICT:
             return sa.cast(inline(WHOLE_DISTRICT), sa.Text)
+        case Scope.STREET:
+            return places.build_street(rows.c.grid, rows.c.community)
         case Scope.COMMUNITY:
             return places.build_community(rows.c.grid, rows.c.community)
         case Scope.GRID:

@@ -1,11 +1,10 @@
 """Query handlers for figures and rankings."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from msgspec.structs import replace
 from sqlalchemy import Connection
 
 from chassis.context import Context
@@ -28,7 +27,7 @@ from services.intake.figures.formulas import (
     RANKED,
     Figure,
     Formula,
-    Ratio,
+    RankingEntry,
     compute_ratio,
     get_formula,
     rank_groups,
@@ -41,8 +40,6 @@ HALF_A_YEAR = timedelta(days=183)
 MAX_PERIOD = timedelta(days=3660)
 MINIMUM_VOLUME = 10
 MAX_PAGE_SIZE = 500
-# No scope of its own: nothing is counted or published by it.
-BY_STREET = "street"
 _MAY_SEE_GRIDS = (Role.DISPATCHER, Role.INSPECTOR, Role.ARCHIVIST, Role.OPERATOR, Role.CLERK, Role.COMMITTEE)
 
 
@@ -52,78 +49,15 @@ def get_figures(database: Database, context: Context, query: GetFigures) -> view
     A grid's figures describe a single worker, so only supervising roles may see them. Raises: Invalid,
     Forbidden.
     """
-    if query.scope == BY_STREET:
-        return _sum_by_street(database, query)
     scope, principal = _parse_scope(query.scope), context.principal
     if scope is Scope.GRID and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
         raise Forbidden
-    return _load_figures(database, scope, query)
-
-
-def _sum_by_street(database: Database, query: GetFigures) -> views.Figures:
-    """Add up the figures of the communities that belong to each street office."""
-    of_communities = _load_figures(database, Scope.COMMUNITY, query)
     with database.reading() as connection:
-        streets = reads.load_streets(connection)
-    members = defaultdict[str, list[views.GroupFigures]](list)
-    for each in of_communities.groups:
-        if each.group in streets:
-            members[streets[each.group]].append(each)
-    groups = tuple(
-        views.GroupFigures(
-            group=street,
-            figures=tuple(build_figure_view(each, _sum_ratios(found, each)) for each in ALL_FIGURES),
-        )
-        for street, found in sorted(members.items())
-    )
-    return replace(of_communities, scope=BY_STREET, groups=groups)
-
-
-def _sum_ratios(groups: Iterable[views.GroupFigures], figure: str) -> Ratio:
-    found = [_find_ratio(each.figures, figure) for each in groups]
-    return Ratio(sum(each.numerator for each in found), sum(each.denominator for each in found))
-
-
-def _load_figures(database: Database, scope: Scope, query: GetFigures | RankCommunities) -> views.Figures:
-    with database.reading() as connection:
-        now = cell_now(connection)
-        cut_on = query.cut_on if isinstance(query, GetFigures) and scope is Scope.COMMUNITY else None
-        return compute_figures(
-            connection, scope, _parse_period(query, today=to_local_day(now)), now=now, cut_on=cut_on
-        )
-
-
-def compute_figures(
-    connection: Connection,
-    scope: Scope,
-    period: Period,
-    *,
-    now: datetime,
-    cut_on: date | None = None,
-    with_merged: bool = True,
-) -> views.Figures:
-    """Compute the figures for each group of a scope, as `count_groups` counts them.
-
-    Without the merged reports, these are the figures and groups that follow from the published events.
-    """
-    calendar = read_calendar(connection)
-    working_days = count_working_days(period.since, period.last, calendar)
-    counted = count_groups(
-        connection,
-        scope,
-        period,
-        now=now,
-        working_days=working_days,
-        cut_on=cut_on,
-        with_merged=with_merged,
-    )
-    names = ALL_FIGURES if with_merged else tuple(Figure)
-    groups = tuple(
-        views.GroupFigures(
-            group=group, figures=tuple(build_figure_view(each, compute_ratio(each, counts)) for each in names)
-        )
-        for group, counts in sorted(counted.items())
-    )
+        now, calendar = cell_now(connection), read_calendar(connection)
+        period = _parse_period(query, today=to_local_day(now))
+        working_days = count_working_days(period.since, period.last, calendar)
+        cut_on = query.cut_on if scope is Scope.COMMUNITY else None
+        counted = count_groups(connection, scope, period, now=now, working_days=working_days, cut_on=cut_on)
     return views.Figures(
         scope=scope,
         since=period.since,
@@ -131,7 +65,10 @@ def compute_figures(
         at=now,
         working_days=working_days,
         provisional=calendar.is_provisional(period.since, period.last),
-        groups=groups,
+        groups=tuple(
+            views.GroupFigures(group=group, figures=tuple(_build_view(each, counts) for each in ALL_FIGURES))
+            for group, counts in sorted(counted.items())
+        ),
     )
 
 
@@ -143,14 +80,14 @@ def count_groups(
     now: datetime,
     working_days: int = 0,
     cut_on: date | None = None,
-    with_merged: bool = True,
 ) -> dict[str, dict[str, int]]:
     """Return the counters of each group of a scope, using the given connection and time.
 
     Cases count for today's places or, with `cut_on`, for the community that their grid had on that day.
+    A place above the scope's level is a group of its own, which has no grids and so no `CAPACITY`.
     """
     places = load_regrouping(connection, on=cut_on)
-    counted = reads.load_counters(connection, scope, period, places, now=now, with_merged=with_merged)
+    counted = reads.load_counters(connection, scope, period, places, now=now)
     communities = reads.load_grid_communities(connection, period, places)
     for group, grids in _count_grids(scope, counted, communities, places).items():
         counted.setdefault(group, {})[CAPACITY] = grids * working_days
@@ -164,19 +101,16 @@ def get_ranking(database: Database, query: RankCommunities) -> views.Ranking:
         raise Invalid("not one of the choices", field="figure")
     if query.minimum_volume < 0:
         raise Invalid("must not be negative", field="minimum_volume")
-    found = _load_figures(database, Scope.COMMUNITY, query)
-    return rank_communities(found, figure, minimum_volume=query.minimum_volume)
-
-
-def rank_communities(found: views.Figures, figure: Figure, *, minimum_volume: int) -> views.Ranking:
-    """Rank the communities by one rate, given their figures."""
-    rates = {each.group: _find_ratio(each.figures, figure) for each in found.groups}
+    with database.reading() as connection:
+        now = cell_now(connection)
+        period = _parse_period(query, today=to_local_day(now))
+        counted = count_groups(connection, Scope.COMMUNITY, period, now=now)
     return views.Ranking(
         figure=figure,
-        since=found.since,
-        until=found.until,
-        at=found.at,
-        minimum_volume=minimum_volume,
+        since=period.since,
+        until=period.until,
+        at=now,
+        minimum_volume=query.minimum_volume,
         communities=tuple(
             views.RankedCommunity(
                 community=each.community,
@@ -186,9 +120,17 @@ def rank_communities(found: views.Figures, figure: Figure, *, minimum_volume: in
                 denominator=each.ratio.denominator,
                 value=each.ratio.value,
             )
-            for each in rank_groups(rates, minimum_volume=minimum_volume)
+            for each in rank_communities(counted, figure, minimum_volume=query.minimum_volume)
         ),
     )
+
+
+def rank_communities(
+    counted: Mapping[str, Mapping[str, int]], figure: Figure, *, minimum_volume: int
+) -> Iterable[RankingEntry]:
+    """Rank the communities by one rate, given `count_groups`. What has no grids is not ranked."""
+    rates = {group: compute_ratio(figure, counts) for group, counts in counted.items() if CAPACITY in counts}
+    return rank_groups(rates, minimum_volume=minimum_volume)
 
 
 class FigureCondition(NamedTuple):
@@ -223,19 +165,16 @@ def _count_grids(
         return Counter(places.successors.get(grid, grid) for grid in communities)
     if scope is Scope.COMMUNITY:
         return Counter(communities.values())
+    if scope is Scope.STREET:
+        return Counter(places.streets.get(each, each) for each in communities.values())
     groups = {WHOLE_DISTRICT} if scope is Scope.DISTRICT else set(counted)
     return dict.fromkeys(groups, len(communities))
 
 
-def build_figure_view(figure: str, found: Ratio) -> views.FigureView:
-    """Return the view of one figure."""
+def _build_view(figure: str, counts: Mapping[str, int]) -> views.FigureView:
+    found = compute_ratio(figure, counts)
     numerator, denominator = found
     return views.FigureView(figure=figure, numerator=numerator, denominator=denominator, value=found.value)
-
-
-def _find_ratio(shown: tuple[views.FigureView, ...], figure: str) -> Ratio:
-    found = next(each for each in shown if each.figure == figure)
-    return Ratio(found.numerator, found.denominator)
 
 
 def _parse_scope(name: str) -> Scope:

@@ -60,7 +60,6 @@ SELECT code, parent FROM places WHERE tier = 'grid' AND (
     AND EXISTS (SELECT FROM figure_sum WHERE scope = 'grid' AND grp = code AND day >= :since AND day < :until)
 ) ORDER BY code
 """)
-_STREETS = sa.text("SELECT code, street FROM places WHERE street IS NOT NULL")
 _MIN_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
 
 
@@ -108,16 +107,19 @@ def sum_counters(
 ) -> dict[str, dict[str, int]]:
     """Return the counters of each group that has any. A redrawn community has those of its grids."""
     first, last = period.months
-    params = {"scope": scope.value, "first": first, "last": last, **period._asdict()}
+    stored = Scope.COMMUNITY if scope is Scope.STREET else scope
+    params = {"scope": stored.value, "first": first, "last": last, **period._asdict()}
     rows = [(group, sums) for group, *sums in connection.execute(_SUMS, params)]
     if scope is Scope.GRID:
         rows = [(places.successors.get(grid, grid), sums) for grid, sums in rows]
-    elif scope is Scope.COMMUNITY and places.redrawn:
+    elif stored is Scope.COMMUNITY and places.redrawn:
         of_grids = params | {"scope": Scope.GRID.value, "groups": list(places.communities)}
         rows = [row for row in rows if row[0] not in places.redrawn]
         rows += [
             (places.communities[grid], sums) for grid, *sums in connection.execute(_SUMS_OF_SOME, of_grids)
         ]
+    if scope is Scope.STREET:
+        rows = [(places.streets.get(community, community), sums) for community, sums in rows]
     found = defaultdict[str, Counter[str]](Counter)
     for group, sums in rows:
         # A group is left out once all its cases have moved to other groups.
@@ -127,21 +129,14 @@ def sum_counters(
 
 
 def load_counters(
-    connection: Connection,
-    scope: Scope,
-    period: Period,
-    places: Regrouping,
-    *,
-    now: datetime,
-    with_merged: bool = True,
+    connection: Connection, scope: Scope, period: Period, places: Regrouping, *, now: datetime
 ) -> dict[str, dict[str, int]]:
     """Return the counters of each group, with its overdue cases and the ratings of its merged reports."""
     counted = sum_counters(connection, scope, period, places)
     for group, number in count_overdue(connection, scope, period, places, now).items():
         counted.setdefault(group, {})[OVERDUE] = number
-    if with_merged:
-        for group, changes in merged_ratings.count_changes(connection, scope, places, *period).items():
-            counted.setdefault(group, {}).update(changes)
+    for group, changes in merged_ratings.count_changes(connection, scope, places, *period).items():
+        counted.setdefault(group, {}).update(changes)
     return counted
 
 
@@ -161,11 +156,6 @@ def load_grid_communities(connection: Connection, period: Period, places: Regrou
     """Return every grid that existed in the period, with the community for which it counts."""
     found = connection.execute(_GRIDS, period._asdict())
     return {grid: places.communities.get(grid, parent) for grid, parent in found}
-
-
-def load_streets(connection: Connection) -> dict[str, str]:
-    """Return the street office of each community that belongs to one."""
-    return {row.code: row.street for row in connection.execute(_STREETS)}
 
 
 def build_contribution(

@@ -36,7 +36,7 @@ class Cohort(StrEnum):
 _APART = {CountedAs.DISPUTE: Cohort.DISPUTE, CountedAs.PETITION: Cohort.PETITION}
 
 
-# The community and the grid of a case that counts for neither.
+# The community and the grid of a confidential case, which counts for no place.
 NO_PLACE = "-"
 
 
@@ -58,7 +58,6 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     """The state of one case for the figures; `position` is the last timeline entry counted.
 
     `missed_by` lists the departments that were overdue when they returned the case or it was recalled.
-    `contact_kept` is true if `contacted_in_time` comes from an earlier answer, not from the latest one.
     """
 
     case_id: UUID
@@ -78,7 +77,6 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     answered: bool = False
     answered_in_time: bool = False
     contacted_in_time: bool = False
-    contact_kept: bool = False
     reworked: bool = False
     unreachable: bool = False
     visits: int = 0
@@ -159,7 +157,6 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             "answered": True,
             "answered_in_time": _is_in_time(entry.detail["answered_at"], due_at),
             "contacted_in_time": is_contacted or is_kept,
-            "contact_kept": is_kept,
         }
 
     def _count_visit(self, entry: Entry) -> dict[str, object]:
@@ -301,6 +298,7 @@ class Scope(StrEnum):
     """The dimension by which figures are grouped."""
 
     DISTRICT = "district"  # 全区
+    STREET = "street"  # 街道、镇: added up from the communities, by today's tree
     COMMUNITY = "community"  # 社区
     GRID = "grid"  # 网格
     DEPARTMENT = "department"  # 部门

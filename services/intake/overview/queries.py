@@ -16,7 +16,7 @@ from contracts.intake.queries import GetOverview
 from contracts.intake.views.figures import GroupCount, Overview, PeriodCount, RankedGroup, StepCount
 from services.intake.case.model.states import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
-from services.intake.figures.formulas import OVERDUE, Figure, compute_ratio, rank_groups
+from services.intake.figures.formulas import OVERDUE, Figure, RankingEntry, compute_ratio, rank_groups
 from services.intake.figures.projection import project_all
 from services.intake.figures.queries import HALF_A_YEAR, MINIMUM_VOLUME
 from services.intake.figures.reads import Period
@@ -124,15 +124,13 @@ def _rank_scope(
         for group, number in figure_reads.count_overdue(connection, scope, period, places, now).items():
             counted.setdefault(group, {})[OVERDUE] = number
     rates = {group: compute_ratio(figure, counts) for group, counts in counted.items()}
+    unranked = set[str]()
+    if scope is Scope.COMMUNITY:
+        unranked = rates.keys() - figure_reads.load_grid_communities(connection, period, places).values()
+    rest = [RankingEntry(group, rates.pop(group), None, few=False) for group in sorted(unranked)]
     return tuple(
-        RankedGroup(
-            group=each.community,
-            rank=each.rank,
-            few=each.few,
-            numerator=each.ratio.numerator,
-            denominator=each.ratio.denominator,
-        )
-        for each in rank_groups(rates, minimum_volume=MINIMUM_VOLUME)
+        RankedGroup(group=each.community, rank=each.rank, few=each.few, **each.ratio._asdict())
+        for each in (*rank_groups(rates, minimum_volume=MINIMUM_VOLUME), *rest)
     )
 
 

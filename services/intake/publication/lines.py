@@ -1,15 +1,15 @@
-"""Converts entries, figures and rankings to published lines, without free text or names. Pure."""
+"""Converts entries and figures to published lines, without free text or names. Pure."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import UTC, datetime
 from types import MappingProxyType
 from typing import NamedTuple
 
-from contracts.intake.views import figures as views
 from services.intake.archive.log import format_time
 from services.intake.case.lifecycle.advancing import Entry
 from services.intake.case.model.states import Step
 from services.intake.figures.cohorts import CountedAs
+from services.intake.figures.formulas import ALL_FIGURES, MERGED_COUNTERS, OVERALL, compute_ratio
 
 Line = dict[str, object]
 Facts = Callable[[Mapping[str, str], "Origin"], Line]
@@ -18,12 +18,12 @@ Facts = Callable[[Mapping[str, str], "Origin"], Line]
 class Origin(NamedTuple):
     """The fields of a case that are published with its first entry; `district_only` hides its departments.
 
-    `published_codes` has the published form of each category that is not published under its own code.
+    `place` is None where it is withheld. `published_codes` has the published form of each category that is
+    not published under its own code.
     """
 
     number: str
-    community: str
-    grid: str
+    place: str | None
     anonymous: bool
     district_only: bool = False
     published_codes: Mapping[object, str] = MappingProxyType({})
@@ -32,8 +32,7 @@ class Origin(NamedTuple):
 
 def _build_report_fields(detail: Mapping[str, str], origin: Origin) -> Line:
     return {
-        "community": origin.community,
-        "grid": origin.grid,
+        "place": origin.place,
         "category": detail.get("category"),
         "anonymous": origin.anonymous,
         "counted_as": origin.counted_as.value,
@@ -94,31 +93,11 @@ _FACTS: dict[Step, Facts] = {
     Step.CORRECT_RATING: _build_rating_fields,
     Step.REOPEN: lambda detail, _: {"rating_withdrawn": True} if "was_score" in detail else {},
 }
-_AMENDS = {
-    Step.RULE_ON_RESULT_TIME: Step.ORDER_COMPLETED,
-    Step.CORRECT_RATING: Step.RECORD_SATISFIED,
-    Step.REOPEN: Step.RECORD_SATISFIED,
-}
 
 
 def build_case_lines(entries: Iterable[Entry], origin: Origin) -> list[Line]:
-    """Return the published lines of a case's timeline.
-
-    If a later step amends an entry, that entry's line has the amended facts, and the original ones under
-    `recorded`.
-    """
-    lines: list[Line] = []
-    latest: dict[Step, tuple[Line, Line]] = {}
-    for entry in entries:
-        facts = _collect_facts(entry, origin)
-        lines.append(_build_entry_line(entry, origin, facts))
-        if facts and entry.step in _AMENDS:
-            line, recorded = latest[_AMENDS[entry.step]]
-            is_void = entry.step is Step.REOPEN
-            line.update(recorded=recorded, late=is_void, facts={} if is_void else recorded | facts)
-        elif facts:
-            latest[entry.step] = lines[-1], facts
-    return lines
+    """Return the published lines of a case's timeline."""
+    return [_build_entry_line(entry, origin) for entry in entries]
 
 
 def _collect_facts(entry: Entry, origin: Origin) -> Line:
@@ -129,7 +108,7 @@ def _collect_facts(entry: Entry, origin: Origin) -> Line:
     return facts | {"lead": None} if origin.district_only and "lead" in facts else facts
 
 
-def _build_entry_line(entry: Entry, origin: Origin, facts: Line) -> Line:
+def _build_entry_line(entry: Entry, origin: Origin) -> Line:
     return {
         "case_id": str(entry.case_id),
         "number": origin.number,
@@ -141,32 +120,18 @@ def _build_entry_line(entry: Entry, origin: Origin, facts: Line) -> Line:
         "cycle": entry.cycle,
         "role": entry.role.value,
         "late": entry.late,
-        "facts": facts,
+        "facts": _collect_facts(entry, origin),
     }
 
 
-def build_figure_lines(found: views.Figures) -> list[Line]:
-    """Return the published lines for the figures of one scope."""
-    return [
-        {
-            "scope": found.scope,
-            "group": group.group,
-            "figure": each.figure,
-            "numerator": each.numerator,
-            "denominator": each.denominator,
-            "value": each.value,
-        }
-        for group in found.groups
-        for each in group.figures
-    ]
-
-
-def build_rank_lines(found: views.Ranking) -> list[Line]:
-    """Return the published lines for a ranking, in rank order."""
-    return [
-        {"figure": found.figure, "community": each.community, "rank": each.rank, "few": each.few}
-        for each in found.communities
-    ]
+def build_figure_lines(scope: str, counted: Mapping[str, Mapping[str, int]]) -> Iterator[Line]:
+    """Yield the figures of one scope. The ratings of merged reports are published only as these sums."""
+    for group, counts in sorted(counted.items()):
+        for figure in sorted(ALL_FIGURES):
+            ratio = compute_ratio(figure, counts)
+            line: Line = {"scope": scope, "group": group, "figure": figure, **ratio._asdict()}
+            merged = {name: counts.get(name, 0) for name in MERGED_COUNTERS if figure == OVERALL}
+            yield line | {"value": ratio.value} | merged
 
 
 def _format_optional_time(text: str | None) -> str | None:

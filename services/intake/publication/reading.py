@@ -18,18 +18,18 @@ from services.intake.case.model import tables
 from services.intake.case.model.expressions import IS_COMPLAINT, IS_PUBLIC
 from services.intake.figures import models as figures
 from services.intake.figures.cohorts import CountedAs
-from services.intake.figures.reads import Period
+from services.intake.figures.reads import Period, load_grid_communities
 from services.intake.figures.repository import find_common_complaint_code
-from services.intake.figures.tally import NO_PLACE, Tally
 from services.intake.publication.lines import Line, Origin, build_case_lines
 from services.intake.reference.public_categories import load_public_params
+from services.intake.reference.regrouping import Regrouping
 from services.intake.reference.repository import CategoryStore
 
 c, _ENTRY, _SEAL, _FIGURE = tables.cases.c, tables.timeline.c, tables.seals.c, figures.cases.c
 _IN_PERIOD = sa.and_(c.reported_at >= sa.bindparam("begin"), c.reported_at < sa.bindparam("end"))
 _COUNTED_AS = text_at(_FIGURE.tally, "counted_as")
 _LIVES = (
-    sa.select(c.number, _FIGURE.community, _FIGURE.grid, c.reporter_id.is_(None), IS_COMPLAINT, IS_PUBLIC)
+    sa.select(c.number, sa.case((IS_PUBLIC, _FIGURE.grid)), c.reporter_id.is_(None), IS_COMPLAINT)
     .add_columns(c.category, _FIGURE.category, _COUNTED_AS)
     .add_columns(*(_ENTRY[name] for name in Entry.__struct_fields__))
     .join_from(tables.cases, tables.timeline, _ENTRY.case_id == c.case_id)
@@ -37,10 +37,8 @@ _LIVES = (
     .where(_IN_PERIOD)
     .order_by(c.number, _ENTRY.position)
 )
-_UNPLACED = (
-    sa.select(sa.cast(_FIGURE.tally, sa.Text))
-    .join_from(tables.cases, figures.cases, _FIGURE.case_id == c.case_id)
-    .where(_IN_PERIOD, IS_PUBLIC.is_not(sa.true()))
+_ABOVE_GRIDS = sa.text(
+    "SELECT code, tier, parent FROM places WHERE tier IN ('district', 'street', 'community')"
 )
 _BEHIND = (
     sa.select(sa.func.count())
@@ -68,29 +66,34 @@ def count_unprojected(connection: Connection, period: Period) -> int:
     return int(connection.scalar(_BEHIND, _to_time_bounds(period)) or 0)
 
 
-def read_events(connection: Connection, period: Period, communities: Mapping[str, str]) -> Iterator[Line]:
-    """Yield the entries of the period's cases by number and position; `communities` is keyed by grid."""
+def read_places(connection: Connection, period: Period, places: Regrouping) -> list[Line]:
+    """Return the tree of places down to the grids of the period, in the order of their codes."""
+    grids = load_grid_communities(connection, period, places)
+    rows = [
+        *map(tuple, connection.execute(_ABOVE_GRIDS)),
+        *((code, "grid", above) for code, above in grids.items()),
+    ]
+    return [{"code": code, "tier": tier, "parent": parent} for code, tier, parent in sorted(rows)]
+
+
+def read_events(connection: Connection, period: Period, places: Regrouping) -> Iterator[Line]:
+    """Yield the entries of the period's cases by number and position."""
     usual_codes = _load_complaint_codes(connection)
     fields = Entry.__struct_fields__
     rows = connection.execute(_LIVES, {**_to_time_bounds(period), **load_public_params(connection)})
     for of_case, life in groupby(rows, key=lambda row: row[: -len(fields)]):
-        number, community, grid, anonymous, is_complaint, is_public, own, counted, counted_as = of_case
+        number, place, anonymous, is_complaint, own, counted, counted_as = of_case
         codes: Mapping[object, str] = usual_codes
         if counted is not None:
             # The case keeps the category that it counts for, whatever its code stands for by now.
             codes = ChainMap(dict.fromkeys({own or counted, counted}, counted), usual_codes)
-        community, grid = (communities.get(grid, community), grid) if is_public else (NO_PLACE, NO_PLACE)
+        if place in places.redrawn:
+            place = places.communities[place]
         entries = (
             msgspec.convert(dict(zip(fields, row[-len(fields) :], strict=True)), Entry) for row in life
         )
-        origin = Origin(number, community, grid, anonymous, is_complaint, codes, CountedAs(counted_as))
+        origin = Origin(number, place, anonymous, is_complaint, codes, CountedAs(counted_as))
         yield from build_case_lines(entries, origin)
-
-
-def load_unplaced_tallies(connection: Connection, period: Period) -> list[Tally]:
-    """Return the tallies of the period's cases whose place is not published."""
-    found = connection.scalars(_UNPLACED, {**_to_time_bounds(period), **load_public_params(connection)})
-    return [msgspec.json.decode(each, type=Tally) for each in found]
 
 
 def read_seals(connection: Connection, period: Period) -> Iterator[Line]:

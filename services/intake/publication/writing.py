@@ -1,7 +1,9 @@
 """Writes a publication: the data files, and a signed manifest of their hashes."""
 
 import json
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
@@ -12,20 +14,26 @@ from chassis.crypto.signing import SigningKey
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.data.epochs import read_epoch
+from chassis.data.working_years import read_calendar
+from chassis.working_time import count_working_days
 from services.intake.archive import repository as archive
 from services.intake.archive.log import format_time
-from services.intake.figures import queries, reads
+from services.intake.figures import queries
 from services.intake.figures.formulas import RANKED
 from services.intake.figures.reads import Period
-from services.intake.figures.tally import NO_PLACE, Scope
-from services.intake.publication import lines, overall, reading, unplaced
+from services.intake.figures.tally import WHOLE_DISTRICT, Scope
+from services.intake.publication import lines, reading
 from services.intake.publication.lines import Line
 from services.intake.reference.regrouping import load_regrouping
 from services.intake.reference.repository import find_district_code
 
-FORMAT = "qiaotou-publication/3"
+FORMAT = "qiaotou-publication/4"
 MARK = b"\x02"
 SOURCE = "intake"
+# The group of the cases that count for no place.
+CONFIDENTIAL = "confidential"
+# No grids: their figures would show where a private matter is.
+_SCOPES = sorted(set(Scope) - {Scope.GRID})
 
 
 class NotReadyError(RuntimeError):
@@ -64,57 +72,28 @@ def _write_publication(
     if head is None or behind:
         raise NotReadyError(f"{behind} cases are not counted yet" if head else "nothing was archived yet")
     now = cell_now(connection)
-    # The format gives each grid one community: that of the last day.
-    found = {
-        each: queries.compute_figures(
-            connection, each, period, now=now, cut_on=period.last, with_merged=False
-        )
-        for each in Scope
+    # Each grid has one community in the tree: that of the last day.
+    places = load_regrouping(connection, on=period.last)
+    working_days = count_working_days(period.since, period.last, read_calendar(connection))
+    counted = _count_scopes(connection, period, now=now, working_days=working_days)
+    signed_head: Line = {
+        "district": head.district,
+        "root": head.root,
+        "size": head.size,
+        "time": format_time(head.time),
+        "signature": head.signature,
     }
-    places = reads.load_grid_communities(connection, period, load_regrouping(connection, on=period.last))
-    if hidden := reading.load_unplaced_tallies(connection, period):
-        found = {scope: unplaced.move_to_no_place(each, hidden, places) for scope, each in found.items()}
-        places[NO_PLACE] = NO_PLACE
-    ranks = [
-        queries.rank_communities(found[Scope.COMMUNITY], figure, minimum_volume=minimum_volume)
-        for figure in sorted(RANKED)
-    ]
-    figure_lines = [line for scope in sorted(Scope) for line in lines.build_figure_lines(found[scope])]
-    figure_lines.sort(key=lambda line: (str(line["scope"]), str(line["group"]), str(line["figure"])))
-    written = {
-        "places.jsonl": _write_jsonl(
-            folder / "places.jsonl",
-            ({"grid": grid, "community": above} for grid, above in sorted(places.items())),
-        ),
-        "categories.jsonl": _write_jsonl(folder / "categories.jsonl", reading.read_categories(connection)),
-        "events.jsonl": _write_jsonl(
-            folder / "events.jsonl", reading.read_events(connection, period, places)
-        ),
-        "figures.jsonl": _write_jsonl(folder / "figures.jsonl", figure_lines),
-        "satisfaction.jsonl": _write_jsonl(
-            folder / "satisfaction.jsonl", overall.read_overall_satisfaction(connection, period, now=now)
-        ),
-        "rankings.jsonl": _write_jsonl(
-            folder / "rankings.jsonl", (line for each in ranks for line in lines.build_rank_lines(each))
-        ),
-        "seals.jsonl": _write_jsonl(folder / "seals.jsonl", reading.read_seals(connection, period)),
-        "log.jsonl": _write_jsonl(folder / "log.jsonl", reading.read_log(connection, head.size)),
-        "head.json": _write_jsonl(
-            folder / "head.json",
-            [
-                {
-                    "district": head.district,
-                    "root": head.root,
-                    "size": head.size,
-                    "time": format_time(head.time),
-                    "signature": head.signature,
-                }
-            ],
-        ),
+    files: dict[str, Iterable[Line]] = {
+        "places.jsonl": reading.read_places(connection, period, places),
+        "categories.jsonl": reading.read_categories(connection),
+        "events.jsonl": reading.read_events(connection, period, places),
+        "figures.jsonl": (line for each in _SCOPES for line in lines.build_figure_lines(each, counted[each])),
+        "rankings.jsonl": _list_ranks(counted[Scope.COMMUNITY], minimum_volume),
+        "seals.jsonl": reading.read_seals(connection, period),
+        "log.jsonl": reading.read_log(connection, head.size),
+        "head.json": [signed_head],
     }
-    if hidden:
-        shares = unplaced.build_share_lines(unplaced.sum_by_group(hidden, places, now=now))
-        written["unplaced.jsonl"] = _write_jsonl(folder / "unplaced.jsonl", shares)
+    written = {name: _write_jsonl(folder / name, content) for name, content in files.items()}
     manifest: Line = {
         "format": FORMAT,
         "district": key.choose_district_code(find_district_code(connection)),
@@ -123,7 +102,7 @@ def _write_publication(
         "cut_off": format_time(now),
         "epoch": read_epoch(connection, SOURCE),
         "minimum_volume": minimum_volume,
-        "working_days": found[Scope.DISTRICT].working_days,
+        "working_days": working_days,
         "published_at": format_time(now),
         "files": {name: each._asdict() for name, each in written.items()},
         "key": key.public,
@@ -131,6 +110,30 @@ def _write_publication(
     signed = {**manifest, "signature": key.sign(MARK, manifest)}
     (folder / "manifest.json").write_text(json.dumps(signed, indent=1) + "\n", encoding="utf-8")
     return written
+
+
+def _count_scopes(
+    connection: Connection, period: Period, *, now: datetime, working_days: int
+) -> dict[Scope, dict[str, dict[str, int]]]:
+    """Return the counters of each published group. Streets and communities add up to the district."""
+    counted = {
+        each: queries.count_groups(
+            connection, each, period, now=now, working_days=working_days, cut_on=period.last
+        )
+        for each in _SCOPES
+    }
+    rest = Counter(counted[Scope.DISTRICT][WHOLE_DISTRICT])
+    for counts in counted[Scope.COMMUNITY].values():
+        rest.subtract(counts)
+    if +rest:
+        counted[Scope.COMMUNITY][CONFIDENTIAL] = counted[Scope.STREET][CONFIDENTIAL] = +rest
+    return counted
+
+
+def _list_ranks(communities: dict[str, dict[str, int]], minimum_volume: int) -> Iterator[Line]:
+    for figure in sorted(RANKED):
+        for each in queries.rank_communities(communities, figure, minimum_volume=minimum_volume):
+            yield {"figure": figure, "community": each.community, "rank": each.rank, "few": each.few}
 
 
 def _write_jsonl(path: Path, content: Iterable[Line]) -> FileSummary:

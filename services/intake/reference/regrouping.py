@@ -4,6 +4,7 @@ import json
 from collections.abc import Mapping
 from datetime import date
 from functools import lru_cache
+from types import MappingProxyType
 from typing import NamedTuple
 
 import msgspec
@@ -29,7 +30,10 @@ ELSE coalesce(CAST(:regrouped AS jsonb) ->> coalesce(home_grid, grid), home_comm
 _HISTORY = sa.text("""
 SELECT CAST(json_agg(grid_change ORDER BY day, grid) AS text), CASE WHEN count(*) > 0 OR :is_cut THEN (
     SELECT CAST(json_object_agg(code, parent) AS text) FROM places WHERE tier = 'grid'
-) END, EXISTS (SELECT FROM places WHERE has_moved) FROM grid_change
+) END, EXISTS (SELECT FROM places WHERE has_moved), (
+    SELECT json_object_agg(place.code, place.parent) FROM places AS place
+    JOIN places AS street ON street.code = place.parent WHERE street.tier = 'street'
+) FROM grid_change
 """)
 _IN_COMMUNITY = sa.text(f"SELECT case_id FROM cases {WITH_HOMES} WHERE {COUNTED_COMMUNITY} = :counted_for")  # noqa: S608
 
@@ -38,13 +42,15 @@ class Regrouping(NamedTuple):
     """How the cases of grids are counted.
 
     The `redrawn` communities have gained or lost grids, and `communities` has the community of each grid of
-    theirs. `successors` has the grid that has taken over from each one that has ended.
+    theirs, and of their own codes, which the cases without a grid have. `successors` has the grid that has
+    taken over from each one that has ended, and `streets` today's street of each community that has one.
     """
 
     redrawn: frozenset[str]
     communities: Mapping[str, str]
     successors: Mapping[str, str]
     has_moves: bool = False
+    streets: Mapping[str, str] = MappingProxyType({})
 
     @property
     def params(self) -> dict[str, str | None]:
@@ -58,6 +64,11 @@ class Regrouping(NamedTuple):
     def build_community(self, grid: Expression, community: Expression) -> Expression:
         """Return the SQL for the community for which a row of the figures counts."""
         return _look_up(self.communities, grid, otherwise=community)
+
+    def build_street(self, grid: Expression, community: Expression) -> Expression:
+        """Return the SQL for the street for which a row counts; a community without one stands for itself."""
+        counted = self.build_community(grid, community)
+        return _look_up(self.streets, counted, otherwise=counted)
 
     def build_grid(self, grid: Expression) -> Expression:
         """Return the SQL for the grid for which a row of the figures counts."""
@@ -77,8 +88,8 @@ def _look_up(codes: Mapping[str, str], key: Expression, *, otherwise: Expression
 
 def load_regrouping(connection: Connection, *, on: date | None = None) -> Regrouping:
     """Return today's places; or else every grid by itself, in the community that it had `on` a day."""
-    changes, parents, has_moves = connection.execute(_HISTORY, {"is_cut": on is not None}).one()
-    return _regroup(changes or "[]", parents or "{}", on)._replace(has_moves=has_moves)
+    changes, parents, has_moves, streets = connection.execute(_HISTORY, {"is_cut": on is not None}).one()
+    return _regroup(changes or "[]", parents or "{}", on)._replace(has_moves=has_moves, streets=streets or {})
 
 
 @lru_cache(maxsize=8)
@@ -90,10 +101,27 @@ def _regroup(changes_json: str, parents_json: str, on: date | None) -> Regroupin
         grid: found or parent_of.get(code, parent_of[grid]) for grid, (code, found) in then.items()
     }
     redrawn = frozenset(code for each in changes for code in (each.community_before, each.community_after))
+    own_codes = redrawn if on is None else redrawn.union(parent_of.values())
+    own = {code: _find_heir(code, changes, communities) for code in own_codes}
     if on is not None:
-        return Regrouping(redrawn.union(parent_of.values()), communities, {})
+        return Regrouping(own_codes, communities | own, {})
     return Regrouping(
         redrawn,
-        {grid: community for grid, community in communities.items() if community in redrawn},
+        {grid: community for grid, community in communities.items() if community in redrawn} | own,
         {grid: code for grid, (code, _) in then.items() if code != grid},
     )
+
+
+def _find_heir(code: str, changes: list[GridChange], communities: Mapping[str, str]) -> str:
+    """Return the community for which a community's cases without a grid count.
+
+    That is another one only if it has all the grids. After a split, nobody knows the part that they lay in.
+    """
+    if code in communities.values():
+        return code
+    heirs = {
+        communities.get(each.grid, code)
+        for each in changes
+        if code in (each.community_before, each.community_after)
+    }
+    return heirs.pop() if len(heirs) == 1 else code

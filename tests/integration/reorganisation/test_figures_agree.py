@@ -12,7 +12,7 @@ from chassis.crypto.signing import SigningKey
 from chassis.data.sql import execute_unprepared
 from chassis.local_time import get_day_start
 from contracts.intake import queries
-from contracts.intake.commands.cases import ArchiveCase, SettleOnSpot
+from contracts.intake.commands.cases import ArchiveCase, CorrectPlace, SettleOnSpot
 from contracts.intake.table import GetTablePage
 from contracts.vocabulary import Building, ChosenPlace, Name
 from services.intake.archive.keeping import append_all_seals
@@ -99,6 +99,35 @@ def count(found, figure, part):
             for one in each.figures
             if one.figure == figure
         }
+    )
+
+
+@pytest.mark.parametrize(
+    ("change", "heir"),
+    [("a merger", "west"), ("a chain", "north"), ("a split", "east"), ("a reversed merger", "east")],
+)
+def test_a_case_without_a_grid_counts_for_its_community_or_the_only_heir(town, tmp_path, change, heir):
+    town.does(
+        "dispatcher", CorrectPlace, case_id=town.report("east-1"), grid="east", reason="不知道在哪个网格"
+    )
+    plans, right = CHANGES[change]
+    finished = live_through(town, plans)
+    days = {"since": FIRST_DAY, "until": town.today + timedelta(days=1)}
+    expected = +Counter({code: still_open + (code == heir) for code, (_, still_open) in right.items()})
+    assert (
+        count(town.ask(queries.GetFigures(scope="community", **days)), "reporting", "denominator") == expected
+    )
+    town.wait(40)
+    town.does("archivist", ArchiveCase, case_id=finished[0])
+    intake = town.databases["intake"]
+    project_all(intake)
+    append_all_seals(intake, KEY)
+    publish(intake, KEY, Period(**days), tmp_path / "out", minimum_volume=1)
+    verified = verify(tmp_path / "out")
+    assert verified.findings == []
+    assert (
+        +Counter({code: each["reporting"].denominator for code, each in verified.communities.items()})
+        == expected
     )
 
 

@@ -15,6 +15,8 @@ INVALID = ("merged", "cancelled")
 REWORKS = ("fail_check", "record_dissatisfied", "reopen", "resolution.adopted")
 VISITS = ("record_satisfied", "record_dissatisfied")
 SATISFIED_FROM = 4
+# Stands for the place of a case that is published without one.
+WITHHELD = "-"
 AMENDS = {
     "correct_rating": "record_satisfied",
     "reopen": "record_satisfied",
@@ -33,8 +35,7 @@ class Case:
     begun_by: str
     role: str
     reported_at: datetime
-    community: str
-    grid: str
+    place: str
     category: str | None
     counted_as: str | None = None
     state: str = ""
@@ -175,8 +176,7 @@ def _rebuild_case(life: list[Object]) -> Case:
         begun_by=first["step"],
         role=first["role"],
         reported_at=moment(first["at"]),
-        community=facts.get("community", ""),
-        grid=facts.get("grid", ""),
+        place=facts.get("place") or WITHHELD,
         category=facts.get("category"),
         counted_as=facts.get("counted_as"),
     )
@@ -187,26 +187,25 @@ def _rebuild_case(life: list[Object]) -> Case:
     times = [moment(entry["at"]) for entry in life]
     if times != sorted(times):
         case.faults.append("its times run backwards")
-    if not _amendments_hold(life):
-        case.faults.append("an entry does not say what its later corrections say")
+    try:
+        life = amend(life)
+    except LookupError:
+        case.faults.append("it corrects an entry that it does not have")
     for entry in life:
         case.take(entry)
     return case
 
 
-def _amendments_hold(life: list[Object]) -> bool:
-    """Return whether entries differ from what was `recorded` exactly as later steps demand."""
+def amend(life: list[Object]) -> list[Object]:
+    """Return a case's entries as they count after their later corrections. Raises: LookupError."""
+    counted = list(life)
     latest: dict[str, int] = {}
-    expected: dict[int, tuple[bool, Object]] = {}
     for index, entry in enumerate(life):
         step, facts = entry["step"], entry["facts"]
         if facts and step in AMENDS:
-            if (amended := latest.get(AMENDS[step])) is None:
-                return False
-            recorded = life[amended].get("recorded", {})
-            expected[amended] = (True, {}) if step == "reopen" else (False, recorded | facts)
-        elif "recorded" in entry or not entry["late"]:
+            at = latest[AMENDS[step]]
+            is_void = step == "reopen"
+            counted[at] = life[at] | {"late": is_void, "facts": {} if is_void else life[at]["facts"] | facts}
+        elif not entry["late"]:
             latest[step] = index
-    return expected == {
-        at: (each["late"], each["facts"]) for at, each in enumerate(life) if "recorded" in each
-    }
+    return counted

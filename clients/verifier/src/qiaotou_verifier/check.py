@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 
 import rfc8785
 
-from qiaotou_verifier import merkle, overall, unplaced
-from qiaotou_verifier.cases import Case, moment, read_cases
+from qiaotou_verifier import earlier_formats, merkle, overall, places
+from qiaotou_verifier.cases import WITHHELD, Case, moment, read_cases
 from qiaotou_verifier.figures import Key, Rank, Ratio, Terms, figures, rankings
 from qiaotou_verifier.files import SATISFACTION, UNPLACED, Object, Publication
 
@@ -46,58 +46,127 @@ class Report(NamedTuple):
         return not self.findings
 
 
+class _Recomputed(NamedTuple):
+    cases: list[Case]
+    figures: dict[Key, Ratio]
+    ranks: list[Rank]
+    findings: list[Finding]
+
+
 def verify(folder: Path, *, key: str | None = None) -> Report:
     """Recompute a publication; `key` (hex) is the district's published key.
 
     Raises: Unreadable.
     """
     publication = Publication(folder)
-    cases = list(read_cases(publication.lines("events.jsonl")))
-    terms = _read_terms(publication)
-    found = figures(cases, terms)
-    shares = publication.lines(UNPLACED)
-    whole, real_terms = unplaced.distributed(shares, found, terms)
+    recomputed = (_recompute_earlier_format if publication.is_earlier_format else _recompute)(publication)
+    cases, whole = recomputed.cases, recomputed.figures
     findings = [
         *_check_signatures(publication, key),
-        *_check_timelines(publication, cases, terms),
-        *_check_figures(publication, found),
-        *(Finding("figures", text) for text in unplaced.differences(shares, found)),
-        *_check_overall_satisfaction(publication, whole, cases),
-        *_check_rankings(publication, found, terms),
+        *_check_timelines(publication, cases),
+        *recomputed.findings,
         *_check_seals(publication, cases),
         *_check_log(publication),
     ]
-    ranks = list(rankings(whole, real_terms))
-    whole |= overall.read_figures(publication.lines(SATISFACTION))
     return Report(
         findings=findings,
         cases=len(cases),
         events=len(publication.lines("events.jsonl")),
-        figures=len(found),
+        figures=len(publication.lines("figures.jsonl")),
         seals=len(publication.lines("seals.jsonl")),
         log_size=len(publication.lines("log.jsonl")),
         epoch=int(publication.manifest.get("epoch", FIRST_EPOCH)),
         totals={name: ratio for (scope, _, name), ratio in whole.items() if scope == "district"},
         communities=_figures_by_community(whole),
-        ranks=ranks,
+        ranks=recomputed.ranks,
     )
+
+
+def _recompute(publication: Publication) -> _Recomputed:
+    tree, said = publication.lines("places.jsonl"), publication.lines("figures.jsonl")
+    terms = _read_terms(
+        publication, {each["code"]: each["parent"] for each in tree if each["tier"] == "grid"}
+    )
+    cases = list(read_cases(publication.lines("events.jsonl")))
+    ratings = [line for line in said if line["figure"] == overall.NAME]
+    above_grids = {places.UNKNOWN, *(each["code"] for each in tree if each["tier"] != "grid")}
+    # A group may have only withheld cases, or only the ratings of merged reports.
+    groups = [
+        (line["scope"], line["group"])
+        for line in ratings
+        if (line["scope"] == "community" and line["group"] in {*above_grids, places.CONFIDENTIAL})
+        or (line["scope"] in ("department", "category") and line["added"] > 0)
+    ]
+    found = figures(cases, terms, groups)
+    shares = places.find_shares(_read_ratios(said), found)
+    whole = places.distribute(shares, found)
+    whole |= {
+        key: ratio
+        for key, ratio in overall.read_figures(ratings).items()
+        if (*key[:2], "satisfaction") in whole
+    }
+    whole |= places.add_up_streets(whole, tree)
+    known = {WITHHELD, *above_grids, *terms.community_of}
+    ranks = rankings(whole, terms)
+    findings = [
+        *(
+            Finding("events", f"{each.number}: its place is not listed")
+            for each in cases
+            if each.place not in known
+        ),
+        *_check_figures(publication, whole),
+        *(Finding("figures", text) for text in places.check_shares(shares, found)),
+        *(Finding("figures", text) for text in overall.differences(ratings, whole, cases, terms)),
+        *_check_rankings(publication, ranks),
+    ]
+    return _Recomputed(cases, whole, ranks, findings)
+
+
+def _recompute_earlier_format(publication: Publication) -> _Recomputed:
+    """Recompute a publication that has the withheld cases in a grid and a community of their own."""
+    grids = {each["grid"]: each["community"] for each in publication.lines("places.jsonl")}
+    terms, entries = _read_terms(publication, grids), publication.lines("events.jsonl")
+    cases = list(read_cases(map(earlier_formats.convert_entry, entries)))
+    found, ratings = figures(cases, terms), publication.lines(SATISFACTION)
+    shares = _read_ratios(
+        [each | {"scope": "community", "group": each["community"]} for each in publication.lines(UNPLACED)]
+    )
+    whole = places.distribute(shares, found)
+    real = terms._replace(community_of={grid: above for grid, above in grids.items() if grid != WITHHELD})
+    intensity = ("district", "*", "intensity")
+    whole[intensity] = Ratio(whole[intensity].numerator, len(real.community_of) * terms.working_days)
+    wrong = overall.differences(ratings, whole, cases, terms) if publication.has(SATISFACTION) else ()
+    findings = [
+        *(Finding("events", text) for text in earlier_formats.check_entries(entries, grids)),
+        *_check_figures(publication, found),
+        *(Finding("figures", text) for text in (*places.check_shares(shares, found), *wrong)),
+        *_check_rankings(publication, rankings(found, terms)),
+    ]
+    return _Recomputed(cases, whole | overall.read_figures(ratings), rankings(whole, real), findings)
+
+
+def _read_ratios(lines: list[Object]) -> dict[Key, Ratio]:
+    return {
+        (each["scope"], each["group"], each["figure"]): Ratio(each["numerator"], each["denominator"])
+        for each in lines
+    }
 
 
 def _figures_by_community(found: dict[Key, Ratio]) -> dict[str, dict[str, Ratio]]:
     communities: dict[str, dict[str, Ratio]] = {}
     for (scope, group, name), ratio in found.items():
-        if scope == "community":
+        if scope == "community" and group != places.CONFIDENTIAL:
             communities.setdefault(group, {})[name] = ratio
     return communities
 
 
-def _read_terms(publication: Publication) -> Terms:
+def _read_terms(publication: Publication, community_of: dict[str, str]) -> Terms:
     manifest = publication.manifest
     return Terms(
         cut_off=moment(manifest["cut_off"]),
         working_days=int(manifest["working_days"]),
         minimum_volume=int(manifest["minimum_volume"]),
-        community_of={each["grid"]: each["community"] for each in publication.lines("places.jsonl")},
+        community_of=community_of,
     )
 
 
@@ -112,16 +181,15 @@ def _check_signatures(publication: Publication, key: str | None) -> Iterator[Fin
         yield Finding("files", f"{name} is not the file that the manifest speaks of")
 
 
-def _check_timelines(publication: Publication, cases: list[Case], terms: Terms) -> Iterator[Finding]:
+def _check_timelines(publication: Publication, cases: list[Case]) -> Iterator[Finding]:
     begin, end = (_start_of_day(publication.manifest[name]) for name in ("from", "to"))
     for case in cases:
         for fault in case.faults:
             yield Finding("events", f"{case.number}: {fault}")
         if not begin <= case.reported_at < end:
             yield Finding("events", f"{case.number}: it was not reported in the period")
-        if terms.community_of.get(case.grid) != case.community:
-            yield Finding("events", f"{case.number}: its grid is not its community's")
-    late = [entry for entry in publication.lines("events.jsonl") if moment(entry["at"]) > terms.cut_off]
+    cut_off = moment(publication.manifest["cut_off"])
+    late = [entry for entry in publication.lines("events.jsonl") if moment(entry["at"]) > cut_off]
     yield from (Finding("events", f"{each['number']}: an entry after the cut-off") for each in late)
 
 
@@ -143,17 +211,8 @@ def _check_figures(publication: Publication, found: dict[Key, Ratio]) -> Iterato
             )
 
 
-def _check_overall_satisfaction(
-    publication: Publication, whole: dict[Key, Ratio], cases: list[Case]
-) -> Iterator[Finding]:
-    if publication.has(SATISFACTION):
-        for text in overall.differences(publication.lines(SATISFACTION), whole, cases):
-            yield Finding("figures", text)
-
-
-def _check_rankings(publication: Publication, found: dict[Key, Ratio], terms: Terms) -> Iterator[Finding]:
-    own = [rank._asdict() for rank in rankings(found, terms)]
-    if publication.lines("rankings.jsonl") != own:
+def _check_rankings(publication: Publication, ranks: list[Rank]) -> Iterator[Finding]:
+    if publication.lines("rankings.jsonl") != [rank._asdict() for rank in ranks]:
         yield Finding("rankings", "they are not those that follow from the figures")
 
 

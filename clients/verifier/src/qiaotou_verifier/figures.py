@@ -35,6 +35,10 @@ class Terms(NamedTuple):
     minimum_volume: int
     community_of: Mapping[str, str]
 
+    def find_community(self, place: str) -> str:
+        """Return a grid's community; any other place stands for itself."""
+        return self.community_of.get(place, place)
+
 
 class Rank(NamedTuple):
     """A community's rank by one rate. With too few cases, `rank` is None and `few` is true."""
@@ -48,9 +52,9 @@ class Rank(NamedTuple):
 Key = tuple[str, str, str]
 
 
-def figures(cases: Iterable[Case], terms: Terms) -> dict[Key, Ratio]:
-    """Return every figure by (scope, group, figure)."""
-    groups: dict[tuple[str, str], list[Case]] = defaultdict(list)
+def figures(cases: Iterable[Case], terms: Terms, also: Iterable[tuple[str, str]] = ()) -> dict[Key, Ratio]:
+    """Return every figure by (scope, group, figure), `also` for these groups if they have no case."""
+    groups: dict[tuple[str, str], list[Case]] = defaultdict(list, {each: [] for each in also})
     for community in terms.community_of.values():
         groups["community", community] = []
     for grid in terms.community_of:
@@ -59,9 +63,9 @@ def figures(cases: Iterable[Case], terms: Terms) -> dict[Key, Ratio]:
     missed: dict[tuple[str, str], set[str]] = defaultdict(set)
     for case in cases:
         if case.valid:
-            for place in _groups_of(case):
+            for place in _groups_of(case, terms):
                 groups[place].append(case)
-            for place in _groups_that_missed(case):
+            for place in _groups_that_missed(case, terms):
                 groups.setdefault(place, [])
                 missed[place].add(case.case_id)
     return {
@@ -73,21 +77,22 @@ def figures(cases: Iterable[Case], terms: Terms) -> dict[Key, Ratio]:
     }
 
 
-def _groups_of(case: Case) -> Iterator[tuple[str, str]]:
+def _groups_of(case: Case, terms: Terms) -> Iterator[tuple[str, str]]:
     """Yield each (scope, group) in whose figures a case is counted."""
     yield "district", "*"
-    yield "community", case.community
-    yield "grid", case.grid
+    yield "community", terms.find_community(case.place)
+    if case.place in terms.community_of:
+        yield "grid", case.place
     if case.lead is not None:
         yield "department", case.lead
     if case.category is not None:
         yield "category", case.category
 
 
-def _groups_that_missed(case: Case) -> Iterator[tuple[str, str]]:
+def _groups_that_missed(case: Case, terms: Terms) -> Iterator[tuple[str, str]]:
     """Yield each (scope, group) for which a case is late whatever happens to it afterwards."""
     if case.missed_by and case.count in ("headline", "others"):
-        yield from (place for place in _groups_of(case) if place[0] != "department")
+        yield from (place for place in _groups_of(case, terms) if place[0] != "department")
         yield from (("department", each) for each in case.missed_by)
 
 

@@ -12,8 +12,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 
 Object = dict[str, Any]
 
-# All have the same files. From the third on, a case says how it is counted.
-FORMATS = ("qiaotou-publication/1", "qiaotou-publication/2", "qiaotou-publication/3")
+FORMATS = tuple(f"qiaotou-publication/{number}" for number in (1, 2, 3, 4))
 LISTS = (
     "places.jsonl",
     "categories.jsonl",
@@ -24,11 +23,8 @@ LISTS = (
     "log.jsonl",
 )
 HEAD = "head.json"
-# Only in a publication that has cases without a place.
-UNPLACED = "unplaced.jsonl"
-# A publication may lack this.
-SATISFACTION = "satisfaction.jsonl"
-_OPTIONAL = (UNPLACED, SATISFACTION)
+# Only the earlier formats may have these.
+_OPTIONAL = UNPLACED, SATISFACTION = "unplaced.jsonl", "satisfaction.jsonl"
 _MANIFEST_MARK, _HEAD_MARK = b"\x02", b"\x03"
 
 
@@ -44,6 +40,7 @@ class Publication:
         self.manifest = read_object(folder, "manifest.json")
         if self.manifest.get("format") not in FORMATS:
             raise Unreadable(f"manifest.json: this is no {' or '.join(FORMATS)}")
+        self.is_earlier_format = self.manifest["format"] != FORMATS[-1]
         self.head = read_object(folder, HEAD)
         names = (*LISTS, *(name for name in _OPTIONAL if self.has(name)))
         self._lines = {name: list(self._read_json_lines(name)) for name in names}

@@ -6,14 +6,13 @@ Single ratings of merged reports are not published. Their sums are checked again
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 
-from qiaotou_verifier.cases import Case
-from qiaotou_verifier.figures import Key, Ratio
+from qiaotou_verifier.cases import WITHHELD, Case
+from qiaotou_verifier.figures import Key, Ratio, Terms
 from qiaotou_verifier.files import Object
-from qiaotou_verifier.unplaced import NO_PLACE
 
 NAME = "overall_satisfaction"
 _DISTRICT = ("district", "*")
-_PARTS = ("community", "department")
+_PARTS = ("street", "community", "department", "category")
 _NOTHING = Ratio(0, 0)
 
 
@@ -24,18 +23,22 @@ def read_figures(lines: list[Object]) -> dict[Key, Ratio]:
     }
 
 
-def differences(lines: list[Object], whole: Mapping[Key, Ratio], cases: Iterable[Case]) -> Iterator[str]:
+def differences(
+    lines: list[Object], whole: Mapping[Key, Ratio], cases: Iterable[Case], terms: Terms
+) -> Iterator[str]:
     """Yield where the lines do not follow from the recomputed figures, or claim more than the cases allow."""
     groups = [(each["scope"], each["group"]) for each in lines]
     if groups != sorted(set(groups)):
         yield f"the lines of {NAME} do not stand in their order, each once"
+    # The earlier formats have this figure for these scopes only.
+    scopes = {"district", "community", "department", *(scope for scope, _ in groups)}
     for scope, group, name in sorted(whole):
-        if name == "satisfaction" and scope in ("district", *_PARTS) and (scope, group) not in groups:
+        if name == "satisfaction" and scope in scopes and (scope, group) not in groups:
             yield f"{scope} {group} {NAME} is missing"
-    raters = _count_raters(cases)
+    raters = _count_raters(cases, terms)
     for (scope, group), line in zip(groups, lines, strict=True):
         visits = whole.get((scope, group, "satisfaction"), _NOTHING)
-        most = raters[group] + raters[NO_PLACE] if scope == "community" else sum(raters.values(), Counter())
+        most = raters[group] + raters[WITHHELD] if scope == "community" else sum(raters.values(), Counter())
         yield from (f"{scope} {group} {NAME}: {each}" for each in _check_line(line, visits, most))
     district = sum((_split(each) for each in lines if (each["scope"], each["group"]) == _DISTRICT), Counter())
     for scope in _PARTS:
@@ -43,11 +46,13 @@ def differences(lines: list[Object], whole: Mapping[Key, Ratio], cases: Iterable
             yield f"{NAME}: the groups of {scope} have more ratings than the district"
 
 
-def _count_raters(cases: Iterable[Case]) -> dict[str, Counter[str]]:
+def _count_raters(cases: Iterable[Case], terms: Terms) -> dict[str, Counter[str]]:
     """Return, by community, how many reports were ever merged, and how many of them were called fixed."""
     found: dict[str, Counter[str]] = defaultdict(Counter)
     for case in cases:
-        found[case.community].update(merged=int(case.was_merged), confirmed=int(case.confirmed))
+        found[terms.find_community(case.place)].update(
+            merged=int(case.was_merged), confirmed=int(case.confirmed)
+        )
     return found
 
 

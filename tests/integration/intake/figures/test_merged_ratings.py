@@ -175,8 +175,8 @@ def test_the_verifier_accepts_a_publication_that_has_no_single_rating(folder):
 
 
 def test_the_verifier_finds_sums_that_cannot_be_true(folder):
-    file = folder / "satisfaction.jsonl"
-    lines = {each["group"]: each for each in map(json.loads, file.read_text().splitlines())}
+    file = folder / "figures.jsonl"
+    lines = [json.loads(each) for each in file.read_text().splitlines()]
     forgeries = [
         ("*", {"numerator": 2}, "recomputed 1/3"),
         ("*", {"replaced_satisfied": 0}, "not possible"),
@@ -189,6 +189,8 @@ def test_the_verifier_finds_sums_that_cannot_be_true(folder):
         ("c02", {"group": "c02-renamed"}, "c02 overall_satisfaction is missing"),
     ]
     for group, changes, finding in forgeries:
-        forged = lines | {group: lines[group] | changes}
-        file.write_text("".join(json.dumps(each) + "\n" for each in forged.values()))
+        forged = [
+            each | changes if (each["group"], each["figure"]) == (group, OVERALL) else each for each in lines
+        ]
+        file.write_text("".join(json.dumps(each) + "\n" for each in forged))
         assert any(finding in each.text for each in verify(folder).findings), finding

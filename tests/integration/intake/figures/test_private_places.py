@@ -2,6 +2,7 @@
 
 import json
 from datetime import UTC, datetime
+from operator import itemgetter
 from pathlib import Path
 from runpy import run_path
 from uuid import uuid4
@@ -36,6 +37,7 @@ from tests.integration.intake.figures.test_figures import PERIOD, archived, asse
 from tests.integration.intake.running import Intake
 from tests.support.categories import WRONGDOING
 from tests.support.traits import redefine
+from tests.unit.clients.verifier.publisher import lines_of, write_lines
 
 DISPUTE, ALLOWANCE, UNLISTED = "0601", "0804", "0502"
 
@@ -107,9 +109,16 @@ def test_a_publication_without_private_places_still_gives_the_figures(
     recomputed = {(group, name): ratio for group, each in groups.items() for name, ratio in each.items()}
     assert recomputed == found(intake, "community") | found(intake)
 
-    shares = folder / "unplaced.jsonl"
-    shares.write_text(shares.read_text().replace('"numerator":0', '"numerator":1'))
-    assert {each.check for each in verify(folder).findings} == {"files", "figures"}
+    figures = lines_of(folder / "figures.jsonl")
+    assert "c01-g01" not in {each["group"] for each in figures}
+    (disputes,) = (
+        each
+        for each in figures
+        if itemgetter("scope", "group", "figure")(each) == ("community", "c01", "disputes")
+    )
+    disputes.update(numerator=1, value="1.000000")
+    write_lines(folder / "figures.jsonl", figures)
+    assert any("shares of disputes do not add up" in each.text for each in verify(folder).findings)
 
 
 def test_neighbours_cannot_count_a_confidential_report_that_was_merged(intake: Intake) -> None:

@@ -23,11 +23,8 @@ def test_a_street_office_has_the_cases_and_figures_of_its_communities(intake):
     first, second = (reported(intake, grid=each).case_id for each in ("c01-g01", "c02-g01"))
     redefine(intake, "c01", street="城关街道")
     assert listed(intake, street="城关街道") == {first}
-    own = {figure: ratio for (group, figure), ratio in found(intake, "community").items() if group == "c01"}
-    assert found(intake, "street") == {("城关街道", figure): ratio for figure, ratio in own.items()}
     redefine(intake, "c02", street="城关街道")
     assert listed(intake, street="城关街道") == listed(intake, street="城关街道", q="路灯") == {first, second}
-    assert list(found(intake, "street").values()) == list(found(intake).values())
     with pytest.raises(Invalid):
         listed(intake, street="\0")
 

@@ -147,7 +147,7 @@ def test_a_corrected_rating_replaces_the_first_and_reopening_withdraws_it(
 
     events = folder / "events.jsonl"
     events.write_text(events.read_text().replace('"rating_withdrawn":true', ""))
-    assert any("later corrections" in each.text for each in verify(folder).findings)
+    assert any("satisfaction" in each.text for each in verify(folder).findings)
 
 
 def test_only_the_resident_corrects_a_rating_and_only_until_archiving(intake: Intake) -> None:

@@ -19,6 +19,7 @@ NAMES = UUID("6ba7b811-9dad-11d1-80b4-00c04fd430c8")
 KEY = Ed25519PrivateKey.from_private_bytes(bytes(range(32)))
 PUBLIC = KEY.public_key().public_bytes_raw().hex()
 GRIDS = {"c01-g01": "c01", "c01-g02": "c01", "c02-g01": "c02"}
+OVERALL = "overall_satisfaction"
 BEGIN = datetime(2012, 6, 1, 0, 0, tzinfo=UTC)
 CUT_OFF = datetime(2012, 7, 1, 0, 0, tzinfo=UTC)
 
@@ -34,9 +35,8 @@ class Life:
         self.at = BEGIN + timedelta(days=1, minutes=serial)
         self.entries: list[Object] = []
         self.cycle = 1
-        facts = {"community": "c01", "grid": "c01-g01", "category": "0202", "anonymous": False} | (
-            begun or {}
-        )
+        facts = {"place": "c01-g01", "category": "0202", "anonymous": False, "counted_as": "ordinary"}
+        facts |= begun or {}
         given = {"state": "reported", "role": "grid_worker"} | first
         self.then(step, **given, facts=facts)
 
@@ -102,11 +102,13 @@ def some_lives() -> list[Life]:
         Life(2).classified().offered(due_in_h=5).answered(after_h=30).checked().satisfied(score=3).archived(),
         Life(3).classified().offered(due_in_h=5),
         Life(4, **begun_by_resident).whole(),
-        Life(5, begun={"category": "0601"}).whole("0601"),
-        Life(6, begun={"category": "0704"}).classified("0704", "XFJ").offered(lead="XFJ"),
+        Life(5, begun={"category": "0601", "counted_as": "dispute"}).whole("0601"),
+        Life(6, begun={"category": "0704", "counted_as": "petition"})
+        .classified("0704", "XFJ")
+        .offered(lead="XFJ"),
         Life(7, step="settle_on_spot", state="closed"),
         Life(8).then("withdraw", state="cancelled", role="reporter"),
-        Life(9, begun={"community": "c02", "grid": "c02-g01"}).whole(),
+        Life(9, begun={"place": "c02-g01"}).whole(),
         Life(10)
         .classified()
         .offered()
@@ -128,12 +130,18 @@ def some_lives() -> list[Life]:
 def publish(folder: Path, lives: Iterable[Life] = (), *, minimum_volume: int = 1) -> Path:
     """Write a publication that holds."""
     lives = list(lives) or some_lives()
-    places = [{"community": community, "grid": grid} for grid, community in sorted(GRIDS.items())]
+    places = [{"code": code, "tier": "community", "parent": "140303"} for code in ("c01", "c02")]
+    places += [{"code": grid, "tier": "grid", "parent": community} for grid, community in GRIDS.items()]
     events = [entry for life in lives for entry in life.entries]
     terms = Terms(CUT_OFF, 20, minimum_volume, GRIDS)
     found = figures(read_cases(events), terms)
+    found = {key: ratio for key, ratio in found.items() if key[0] != "grid"}
+    found |= {(*key[:2], OVERALL): ratio for key, ratio in found.items() if key[2] == "satisfaction"}
+    found |= {("street", *key[1:]): ratio for key, ratio in found.items() if key[0] == "community"}
+    merged = dict.fromkeys(("added", "added_satisfied", "replaced", "replaced_satisfied"), 0)
     said = [
         {"scope": scope, "group": group, "figure": name, **ratio._asdict(), "value": ratio.value}
+        | (merged if name == OVERALL else {})
         for (scope, group, name), ratio in sorted(found.items())
     ]
     sealed = [_seal(life) for life in lives if life.entries[-1]["state"] == "archived"]
@@ -181,7 +189,7 @@ def write_manifest(folder: Path, *, minimum_volume: int = 1, **changes: Any) -> 
     """Write the manifest of the files as they are now, signed: what a dishonest signer would do too."""
     names = [path.name for path in folder.iterdir() if path.name != "manifest.json"]
     manifest: Object = {
-        "format": "qiaotou-publication/1",
+        "format": "qiaotou-publication/4",
         "district": "140303",
         "from": "2012-06-01",
         "to": "2012-07-01",

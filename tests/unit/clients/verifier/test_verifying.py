@@ -62,6 +62,7 @@ def test_the_figures_are_those_that_a_person_counts(folder: Path) -> None:
         "response": (5, 7),
         "resolution": (4, 5),
         "satisfaction": (3, 5),
+        "overall_satisfaction": (3, 5),
         "disputes": (1, 1),
         "petitions": (0, 1),
         "spot": (1, 7),
@@ -153,6 +154,20 @@ def test_even_where_the_signer_signs_it_again(
     assert check in found
 
 
+@pytest.mark.parametrize(
+    ("place", "checked"),
+    [("c01", set()), ("c01-g09", {"events", "figures"}), ("c02", {"figures"}), (None, set())],
+)
+def test_a_case_is_at_a_listed_place_within_the_group_that_counts_it(
+    folder: Path, place: str | None, checked: set[str]
+) -> None:
+    def move(lines: list[Any]) -> None:
+        next(each for each in lines if each["step"] == "settle_on_spot")["facts"]["place"] = place
+
+    tamper(folder, "events.jsonl", move, sign=True)
+    assert checks(folder) == checked
+
+
 def test_a_whole_case_that_was_dropped_changes_the_figures(folder: Path) -> None:
     tamper(folder, "events.jsonl", lambda lines: lines.__delitem__(slice(0, 8)), sign=True)
     assert checks(folder) >= {"figures"}
@@ -201,7 +216,7 @@ def test_a_suspended_case_is_not_past_its_due_time(tmp_path: Path) -> None:
 def test_communities_with_equal_rates_share_a_rank_and_the_next_is_skipped(tmp_path: Path) -> None:
     lives = [
         Life(1).whole(),
-        Life(2, begun={"community": "c02", "grid": "c02-g01"}).whole(),
+        Life(2, begun={"place": "c02-g01"}).whole(),
     ]
     folder = publish(tmp_path / "equal", lives)
     ranks = (folder / "rankings.jsonl").read_text().splitlines()

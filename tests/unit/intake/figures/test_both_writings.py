@@ -112,7 +112,7 @@ def cases(draw: st.DrawFn) -> list[tuple[list[Entry], Origin]]:
                     case_id, position, at, step=step, state=state, detail=plain | told, cycle=cycle, late=late
                 )
             )
-        made.append((life, Origin(number=number, community=GRIDS[grid], grid=grid, anonymous=False)))
+        made.append((life, Origin(number=number, place=grid, anonymous=False)))
     return made
 
 
@@ -146,7 +146,7 @@ def _entry(
 def _projected(made: list[tuple[list[Entry], Origin]], cuts: list[int]) -> tuple[dict[UUID, Tally], Sums]:
     """Count the entries in batches, as the projection does, and add up the differences."""
     entries = sorted((entry for life, _ in made for entry in life), key=lambda each: each.at)
-    places = {life[0].case_id: Attribution(origin.community, origin.grid) for life, origin in made}
+    places = {life[0].case_id: Attribution(GRIDS[str(at.place)], str(at.place)) for life, at in made}
     tallies: dict[UUID, Tally] = {}
     sums: Sums = defaultdict(lambda: defaultdict(int))
     for begin, end in zip([0, *cuts], [*cuts, len(entries)], strict=True):
@@ -245,7 +245,7 @@ def figures_after(steps, state):
         }
         now = State(state) if position == len(steps) + 2 else State.CLASSIFIED
         life.append(_entry(case_id, position, BEGIN, step=step, state=now, detail=detail))
-    origin = Origin(number="140303-20120602-000001", community="c01", grid="c01-g01", anonymous=False)
+    origin = Origin(number="140303-20120602-000001", place="c01-g01", anonymous=False)
     return agreed_figures([(life, origin)], list(range(len(life))))
 
 
