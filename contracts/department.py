@@ -41,6 +41,9 @@ class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):
     than `offered` if the department asked for its open orders again. If `designated` is true, the order
     cannot be returned. `city_due_at` is the deadline of the city's 12345 platform, if it waits for the case.
     Work to the earlier of the two times.
+
+    `community` and `grid` each hold the code of the narrowest known place at or above their level. If the
+    place is unknown, that is the district's code.
     """
 
     type: ClassVar[str] = "department.order.offered.v1"

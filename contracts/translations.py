@@ -654,6 +654,9 @@ SENTENCES = {
     "not a valid code": "{field}编码的格式不对，请从列表中选择",
     "not in force": "这条规则目前不生效",
     "not on this meeting's agenda": "本次会议的议程里没有这一项",
+    "this lies outside the case's place; ask the dispatch centre to move it": (
+        "所选地点不在本案件的地点范围内，请联系指导中心更正"
+    ),
     "not one of the choices": "{field}不在可选范围内，请重新选择",
     "one line of 1 to 200 characters": "请写成一行，最多200个字",
     "one number": "一次只能查一个号码",

@@ -202,3 +202,8 @@ class ChosenPlace(msgspec.Struct, frozen=True, kw_only=True):
     name: str
     household: str | None = None
     point: Point | None = None
+
+
+def get_district_code(case_number: str) -> str:
+    """Return the code of the district, which stands before the day and the count in a case's number."""
+    return case_number.rsplit("-", 2)[0]

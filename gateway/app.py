@@ -66,6 +66,7 @@ from gateway.media.transfer import TransferRepository, Transfers
 from gateway.media.upload import UploadRepository, Uploads
 from gateway.media.video import Videos
 from gateway.pending_commands import PendingCommands, SqlPendingCommands
+from gateway.place_labels import index_place_labels
 from gateway.place_names import PlaceNames
 from gateway.policy import compile_policy
 from gateway.restores import Restores, SqlRestores
@@ -255,9 +256,12 @@ def _index_places(places: tuple[PlaceView, ...]) -> PlaceNames:
 
 def _fetch_names(rpc: Rpc) -> Mapping[str, Name] | None:
     """Return the names of places, categories and departments by code; None if registry is unavailable."""
-    places = (ListPlaces(tier=tier, ended=True) for tier in (Tier.COMMUNITY, Tier.GRID))
+    places = (
+        ListPlaces(tier=tier, ended=True) for tier in (Tier.DISTRICT, Tier.STREET, Tier.COMMUNITY, Tier.GRID)
+    )
     queries: tuple[Query[Any], ...] = (*places, ListCategories(), ListDepartments())
     names: dict[str, Name] = {}
+    tree: list[PlaceView] = []
     for query in queries:
         found = _query_registry(rpc, query)
         if found is None:
@@ -265,7 +269,9 @@ def _fetch_names(rpc: Rpc) -> Mapping[str, Name] | None:
         names.update({each.code: Name(zh=each.name_zh, en=each.name_en) for each in found})
         if isinstance(query, ListCategories):
             names.update(index_earlier_meanings(found))
-    return names
+        elif isinstance(query, ListPlaces):
+            tree += found
+    return names | index_place_labels(tree)
 
 
 def _fetch_cell_time(rpc: Rpc, reorganisations: Reorganisations) -> datetime | None:

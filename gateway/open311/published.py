@@ -7,7 +7,7 @@ from chassis.local_time import SHANGHAI
 from chassis.refusal import Invalid
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import PublishedCase
-from contracts.registry.events import Tier
+from contracts.registry.events import UNKNOWN_PLACE, Tier
 from contracts.registry.queries.reference import ListPlaces
 from contracts.registry.views.reference import PlaceView
 from contracts.terms import TERMS
@@ -81,8 +81,8 @@ def _to_service_request(
         "requested_datetime": _format_time(case.reported_at),
         "updated_datetime": _format_time(case.updated_at),
         "expected_datetime": None if case.due_at is None else _format_time(case.due_at),
-        "address": ", ".join(place for place in places if place) or None,
-        "address_id": case.grid or None,
+        "address": ", ".join(place for place in dict.fromkeys(places) if place) or None,
+        "address_id": None if case.grid in {"", UNKNOWN_PLACE} else case.grid,
         "zipcode": None,
         "lat": None if grid is None else grid.latitude_deg,
         "long": None if grid is None else grid.longitude_deg,

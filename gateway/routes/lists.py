@@ -24,6 +24,7 @@ from contracts.vocabulary import Name
 from gateway.app_services import app_services, principal, send_query
 from gateway.auth.access import DISTRICT
 from gateway.media.preview import encode_data_url
+from gateway.place_labels import build_label_key
 from gateway.routes import decided
 
 # A list of orders is useful without excerpts.
@@ -49,7 +50,8 @@ def enrich_triage(page: TriagePage) -> TriagePage:
         *(code for each in suggested for code in (each.category, each.lead)),
     )
     items = _with_colleagues(_with_previews(decided.add_decisions_to_excerpts(page.items)))
-    return msgspec.structs.replace(page, items=items, names=get_names_by_code(codes))
+    mentioned = (each.mention.code for each in items if each.mention)
+    return msgspec.structs.replace(page, items=items, names=get_names_by_code((*codes, *mentioned)))
 
 
 def enrich_automatic(found: AutomaticCases) -> AutomaticCases:
@@ -174,10 +176,12 @@ def _load_preview_urls(pictures: Iterable[UUID | None]) -> dict[UUID, str]:
 
 
 def get_names_by_code(codes: Iterable[str | None]) -> dict[str, Name]:
-    """Return the names of those codes that have one."""
+    """Return the names of those codes that have one; for a place, its label."""
     known = app_services().names.get() or {}
     return {
-        code: known[code] for code in sorted({code for code in codes if code is not None}) if code in known
+        code: known.get(build_label_key(code), known[code])
+        for code in sorted({code for code in codes if code is not None})
+        if code in known
     }
 
 

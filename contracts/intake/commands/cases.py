@@ -39,6 +39,9 @@ _AccusedRole = Annotated[
     described("Nobody with this role sees the complaint. The staff of communities never do."),
 ]
 _Address = Annotated[str, words(0, MAX_PLACE_LENGTH)]
+_Area = Annotated[
+    Code, described("The code of a grid, a community, a street or the district, or `unknown` 地点不明.")
+]
 _PassReason = Annotated[str, words(1, MAX_TEXT_LENGTH, more=": why the work passes")]
 Buildings = Annotated[tuple[Code, ...], limited(maxItems=1000)]
 _AfarReason = Annotated[
@@ -93,7 +96,7 @@ class ReportCase(CaseCommand):
         "for_rescuer",
         "typed_from",
     )
-    grid: Code | UnsetType | None = UNSET
+    grid: _Area | UnsetType | None = UNSET
     text: Annotated[
         str,
         words(
@@ -291,6 +294,8 @@ class CorrectPlace(CaseCommand):
 
     Omitted fields are left unchanged, unless a new `building` is given, in which case they are taken from
     that building. The former building is dropped if the grid changes, or if the new address does not name it.
+
+    The lead may narrow a place that is wider than a grid, and choose again within that place.
     """
 
     method: ClassVar[str] = "correct_place"
@@ -298,7 +303,7 @@ class CorrectPlace(CaseCommand):
     reason: Annotated[_Words, read_by(Readers.HANDLERS)]
     point: Point | None = None
     address: _Address | None = None
-    grid: Code | None = None
+    grid: _Area | None = None
     expected_version: Version | None = None
     building: Code | UnsetType | None = UNSET
     found_place: ChosenPlace | UnsetType = UNSET
@@ -407,7 +412,8 @@ class RefuseCase(CaseCommand):
 class ClassifyCase(CaseCommand):
     """分类: give a case its category, its lead department and its co-handlers.
 
-    Without a lead, the category's own department leads.
+    Without a lead, the category's own department leads. The case gets the place `grid`, or else that of
+    its `mention`, if it has one.
 
     `heard` is what the report's recordings say: their transcripts as they are, or corrected. It is added to
     the report before the classification, like any text that a dispatcher adds, and the recordings then count
@@ -420,6 +426,7 @@ class ClassifyCase(CaseCommand):
     co_handlers: Annotated[tuple[Code, ...], limited(maxItems=10)] = ()
     expected_version: Version | None = None
     heard: Annotated[_Words, read_by(Readers.REPORTER)] | UnsetType = UNSET
+    grid: _Area | UnsetType = UNSET
 
 
 class PassCheck(CaseCommand):

@@ -401,7 +401,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
 
     `address`, `point`, `building` and `household` are None if the caller may not know the exact place. The
     address begins with the name of a chosen building or household. `mention` is a place that the words name,
-    and that nobody has accepted yet.
+    and that nobody has accepted yet. `narrowed_from` is the wider place within which the lead has chosen.
 
     `mine` says whether the caller reported the case. `question` is the last question to the reporter and
     `answer` is the reply; both are None if the caller may not read them.
@@ -474,6 +474,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     actions: tuple[CaseAction, ...] = ()
     building: Building | None = None
     mention: PlaceMention | None = None
+    narrowed_from: str | None = None
     household: str | None = None
     withheld: bool = False
     withheld_parts: dict[CasePart, Role] | UnsetType = UNSET

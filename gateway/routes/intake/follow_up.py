@@ -75,7 +75,7 @@ routes.command(
 routes.command(
     f"{CASE}/place",
     commands.CorrectPlace,
-    only(Role.DISPATCHER, Role.INSPECTOR, Role.GRID_WORKER),
+    only(Role.DISPATCHER, Role.INSPECTOR, Role.GRID_WORKER, Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE),
     public_api=True,
     work_out=locate_correction,
     problems=(*STEP, *WORDS, "unknown_grid", "evidence_missing"),

@@ -23,7 +23,14 @@ routes.command(
     commands.ClassifyCase,
     CENTRE,
     public_api=True,
-    problems=(*STEP, "unknown_category", "unknown_department", "department_accused", "conflict"),
+    problems=(
+        *STEP,
+        "unknown_category",
+        "unknown_department",
+        "unknown_grid",
+        "department_accused",
+        "conflict",
+    ),
     example={"category": "0202", "lead": None, "co_handlers": []},
 )
 routes.command(

@@ -18,8 +18,9 @@ from contracts.department import (
     Part,
 )
 from contracts.dispatch.events import WorkOrderEvent
+from contracts.registry.events import UNKNOWN_PLACE
 from contracts.states import OPEN_ORDER_STATES
-from contracts.vocabulary import DeadlineReason
+from contracts.vocabulary import DeadlineReason, get_district_code
 from services.dispatch.deadline.deadline import Clock, Deadline, start_term
 from services.dispatch.work_order.callers import Caller
 from services.dispatch.work_order.guards import GuardInput
@@ -144,6 +145,7 @@ def renew_deadlines(
 def offer_message(order: WorkOrder, department: str) -> ToDepartment:
     """Return the message that offers an order to `department`."""
     party = order.party(department)
+    district = get_district_code(order.number) if order.grid == UNKNOWN_PLACE else None
     message = OrderOffered(
         order_id=order.id,
         case_id=order.case_id,
@@ -153,8 +155,8 @@ def offer_message(order: WorkOrder, department: str) -> ToDepartment:
         category=order.category,
         kind=order.kind,
         urgency=order.urgency,
-        community=order.community,
-        grid=order.grid,
+        community=district or order.community,
+        grid=district or order.grid,
         offered_at=order.offered_at,
         due_at=get_due_time(order, department),
         provisional=party is not None and party.term.provisional,

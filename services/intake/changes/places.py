@@ -1,6 +1,6 @@
 """Moves open cases with their building, their applicant or a reorganised place; closed cases stay."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 from chassis.context import Context
 from chassis.data.engine import Database
@@ -15,8 +15,14 @@ from services.intake.case.model.states import By, Step
 from services.intake.case.store.repository import CaseStore
 from services.intake.case.store.saving import save
 from services.intake.changes.steps import release_mediator
-from services.intake.reference.changes import map_destinations
-from services.intake.reference.repository import PlaceStore, find_grid, load_grid_changes
+from services.intake.reference.changes import GridChange, find_community_on, map_destinations
+from services.intake.reference.repository import (
+    PlaceStore,
+    find_area,
+    find_grid,
+    list_codes_around,
+    load_grid_changes,
+)
 from services.intake.reference.values import Area
 
 _BATCH_SIZE = 100
@@ -84,6 +90,24 @@ def move(case: Case, to: Area, *, moved_with: MovedWith | None = None, now: date
     )
 
 
+def _map_dissolved_communities(changes: list[GridChange], uow: UnitOfWork) -> dict[tuple[str, str], Area]:
+    """Map each dissolved community to the narrowest place that has all of its former grids."""
+    found = {}
+    for code in {each.community_before for each in changes}:
+        place = uow.store(PlaceStore).get(code)
+        if place is None or place.valid_to is None or to_local_day(uow.now) < place.valid_to:
+            continue
+        grids = (
+            each.grid for each in changes if each.community_before == code and each.day == place.valid_to
+        )
+        heirs = (find_community_on(each, date.max, changes)[1] or code for each in grids)
+        lines = [list_codes_around(uow, each) for each in heirs]
+        shared = (each for line in lines[:1] for each in line if all(each in other for other in lines))
+        if area := find_area(uow, next(shared, code)):
+            found[code, code] = area
+    return found
+
+
 def move_all(database: Database) -> None:
     """Move the open cases of all changed places, also one that raced with the change or was reopened."""
     with database.reading() as connection:
@@ -94,6 +118,7 @@ def move_all(database: Database) -> None:
             places = uow.store(PlaceStore)
             places.prefetch(code for each in changes for code in (each.grid, each.successor))
             goes_to = map_destinations(changes, places.get, to_local_day(uow.now))
+            goes_to |= _map_dissolved_communities(changes, uow)
             params = {"communities": [each for each, _ in goes_to], "grids": [each for _, each in goes_to]}
             found = uow.store(CaseStore).lock_where(_OPEN_AT, {**params, "limit": _BATCH_SIZE})
             for case in found:

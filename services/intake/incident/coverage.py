@@ -14,7 +14,7 @@ def is_in_area(incident: Incident) -> Condition:
     """Return `JoinTarget.covers` as an SQL condition."""
     building = text_at(c.building, "code")
     return sa.case(
-        (building.is_(None), equals_any(c.grid, incident.grids)),
+        (building.is_(None), equals_any(c.grid, (*incident.grids, *incident.places))),
         else_=array([building, c.grid, c.community]).overlap(
             sa.literal(list(incident.places), sa.ARRAY(sa.Text))
         ),

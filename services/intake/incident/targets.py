@@ -67,7 +67,7 @@ class JoinTarget(msgspec.Struct, frozen=True, kw_only=True):
         If no building is given, return whether any part of the grid lies in the area.
         """
         if building is None:
-            return grid in self.grids
+            return grid in self.grids or grid in self.places
         return not {building, grid, community}.isdisjoint(self.places)
 
 

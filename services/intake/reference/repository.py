@@ -16,7 +16,15 @@ from chassis.local_time import to_local_day
 from contracts.categories import Purpose
 from contracts.registry.events import UNKNOWN_PLACE, Tier
 from services.intake.reference.changes import GridChange
-from services.intake.reference.values import Area, Category, Department, Place, choose_holder, is_code
+from services.intake.reference.values import (
+    Area,
+    Category,
+    Department,
+    LocalLead,
+    Place,
+    choose_holder,
+    is_code,
+)
 from services.staff_names import SealedStaff, open_names
 
 metadata = sa.MetaData()
@@ -91,9 +99,21 @@ _PLACES = (
     "LEFT JOIN local_staff AS parents ON parents.code = place.parent "
     "WHERE place.code = ANY(%(codes)s)"
 )
+# A remit has the communities of its streets, and a street of which it has every community.
+_REMIT = """
+jsonb_set(d.remit, '{places}', (d.remit -> 'places') || (
+    SELECT coalesce(jsonb_agg(code), '[]') FROM (
+        SELECT code FROM places WHERE tier = 'community' AND d.remit -> 'places' ? parent
+        UNION SELECT street.code FROM places AS street JOIN places AS part ON part.parent = street.code
+        WHERE street.tier = 'street' AND part.valid_to IS NULL
+        GROUP BY street.code HAVING bool_and(d.remit -> 'places' ? part.code)
+    ) AS implied
+))
+"""
+_LOCAL_LEAD = f"SELECT code, name, {_REMIT} AS remit FROM departments AS d WHERE code = %(code)s"  # noqa: S608 - constants
 _CATEGORIES = f"""
 SELECT {list_columns(categories)}, (
-    SELECT coalesce(jsonb_agg(jsonb_build_object('code', d.code, 'name', d.name, 'remit', d.remit)), '[]')
+    SELECT coalesce(jsonb_agg(jsonb_build_object('code', d.code, 'name', d.name, 'remit', {_REMIT})), '[]')
     FROM departments AS d WHERE NOT d.removed
     AND (d.remit -> 'categories' ? categories.code
         OR (categories.street_leads AND d.remit ->> 'kind' = 'street'))
@@ -176,6 +196,14 @@ def load_categories_with_leads(connection: Connection, codes: Iterable[str]) -> 
     return {each.code: each for each in found}
 
 
+def find_local_lead(uow: UnitOfWork, code: str | None) -> LocalLead | None:
+    """Return a department if it is a property company or a street office."""
+    found = None if code is None else uow.store(DepartmentStore).get(code)
+    if found is None or found.remit is None:
+        return None
+    return direct.values(uow.connection, LocalLead, _LOCAL_LEAD, {"code": code})[0]
+
+
 def load_own_numbers(connection: Connection) -> dict[str, str]:
     """Return the district's own numbers of places and departments, by their codes."""
     return {row.code: row.number for row in connection.execute(_OWN_NUMBERS)}
@@ -238,6 +266,12 @@ def find_area(uow: UnitOfWork, code: str) -> Area | None:
         return None
     tier, staff = (place.tier, place.staff) if place else (None, ())
     return Area(code=code, community=code, district=district, tier=tier, staff=staff)
+
+
+def list_codes_around(uow: UnitOfWork, code: str) -> tuple[str, ...]:
+    """Return the code of a place, followed by those of the places above it."""
+    place = uow.store(PlaceStore).get(code)
+    return (code, *(list_codes_around(uow, place.parent) if place and place.parent else ()))
 
 
 def list_grids(uow: UnitOfWork) -> list[Area]:

@@ -1,6 +1,6 @@
 """The triage desk: unclassified reports, with suggested categories and possible duplicates."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
 from uuid import UUID
@@ -20,6 +20,7 @@ from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
 from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
 from contracts.procedures import Procedure
+from contracts.registry.events import Tier
 from services.danger_order import DangerRank, rank_danger
 from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.disclosure import OF_OTHER_RESIDENTS, find_disclosure, hide_unreadable
@@ -38,7 +39,7 @@ from services.intake.case.queries.views import build_excerpt, list_transcripts
 from services.intake.case.steps.local_leads import choose_lead
 from services.intake.case.store import reads
 from services.intake.case.store.repository import WaitStore
-from services.intake.reference.repository import load_categories_with_leads
+from services.intake.reference.repository import PlaceStore, load_categories_with_leads
 from services.intake.suggestion.suggesting import MAX_SUGGESTIONS, Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import list_nearby_cases
@@ -85,11 +86,12 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
             cases, query.limit, lambda last: _build_cursor(last, waits.get(last.case_id), order)
         )
         suggestions = {case.case_id: _suggest_categories(suggester, case) for case in page}
-        suggestions = _apply_local_leads(connection, page, suggestions)
+        placed = _assume_mentions(connection, page)
+        suggestions = _apply_local_leads(connection, placed, suggestions)
         likely: dict[UUID, str] = {
             case_id: ranked[0].category for case_id, ranked in suggestions.items() if ranked
         }
-        similar = find_duplicates(connection, page, now=now, likely_categories=likely)
+        similar = find_duplicates(connection, placed, now=now, likely_categories=likely)
         urgencies = {row.case_id: row.urgency for row in connection.execute(_CITY_URGENCIES, {"ids": ids})}
     items: Iterator[dict[str, Any]] = (
         _collect_item_fields(case, principal, waits.get(case.case_id))
@@ -187,6 +189,19 @@ def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) ->
 
 
 QUERIES = (answer(ListTriage, list_triage), answer(ListNearbyCases, list_nearby_cases))
+
+
+def _assume_mentions(connection: Connection, cases: Sequence[Case]) -> list[Case]:
+    """Return the cases as they will be once classifying has accepted their mentioned places."""
+    codes = {each.place.mention.code for each in cases if each.place.mention}
+    found = PlaceStore.find(connection, codes) if codes else {}
+    communities = {code: each.parent if each.tier is Tier.GRID else code for code, each in found.items()}
+    return [
+        each.with_changes(grid=mention.code, community=communities[mention.code])
+        if (mention := each.place.mention) and mention.code in communities
+        else each
+        for each in cases
+    ]
 
 
 def _apply_local_leads(

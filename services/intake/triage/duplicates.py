@@ -110,7 +110,8 @@ def _pick_duplicates(
     meanings: Meanings,
 ) -> tuple[SimilarCase, ...]:
     suggested = frozenset([likely_category] if likely_category else [])
-    draft = DraftReport(None, new.place.point, new.place.grid, new.report.text, suggested, meanings=meanings)
+    grid = new.place.grid if new.is_placed else None
+    draft = DraftReport(None, new.place.point, grid, new.report.text, suggested, meanings=meanings)
     if not list_pairs(new.report.text):
         return ()
     # Merging a confidential report with an open one could give its reporter away.
@@ -148,7 +149,7 @@ def _load_open_cases_near(
         "since": since,
         "id": [each.case_id for each in reports],
         "community": [each.place.community for each in reports],
-        "grid": [each.place.grid for each in reports],
+        "grid": [each.place.grid if each.is_placed else None for each in reports],
         **{side: [each[n] for each in squares] for n, side in enumerate(_SIDES)},
     }
     found: dict[UUID, list[OpenCase]] = defaultdict(list)

@@ -13,6 +13,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.queries import ListNearbyCases
 from contracts.intake.views.cases import NearbyCase, NearbyCases
+from contracts.registry.events import UNKNOWN_PLACE
 from contracts.vocabulary import VISIBLE_KINDS, Point, Role
 from services.distance import compute_bounding_box
 from services.intake.case.access.disclosure import (
@@ -33,6 +34,7 @@ from services.intake.case.store.merged import count_households
 from services.intake.case.store.reads import Support
 from services.intake.case.store.repository import CaseStore
 from services.intake.reference.public_categories import load_public_meanings
+from services.intake.reference.repository import find_district_code
 from services.intake.search.similarity import LATELY, NEAR_M, DraftReport, OpenCase, find_best_matches
 from services.intake.search.wording import Rarity, TextComparer
 from services.intake.suggestion.suggesting import get_suggester
@@ -74,6 +76,8 @@ def list_nearby_cases(database: Database, principal: Principal, query: ListNearb
                 code for code, share in suggester.rank_by_sample_words(query.text) if share >= _MIN_SHARE
             )
             draft = draft._replace(suggested=frozenset(suggested))
+        if query.grid in {UNKNOWN_PLACE, find_district_code(connection)}:
+            draft = draft._replace(grid=None)
         draft = draft._replace(meanings=load_meanings(connection, now))
         public = load_public_meanings(connection)
         cases: dict[UUID, Case] = {

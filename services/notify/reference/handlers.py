@@ -39,8 +39,8 @@ def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
 
 
 def mirror_grid(event: PlaceDefined, uow: UnitOfWork) -> None:
-    """Store the name of a place if it is a grid."""
-    if event.tier is Tier.GRID:
+    """Store the name of a place that can stand as a case's grid in a message."""
+    if event.tier in {Tier.STREET, Tier.COMMUNITY, Tier.GRID}:
         uow.store(GridStore).put(event.code, Grid(event.code, Name(zh=event.name_zh, en=event.name_en)))
 
 

@@ -9,7 +9,8 @@ from services.intake.case.model.case import PARTS, Case
 
 PROGRESS = (
     *("case_id", "number", "state", "state_since", "updated_at", "version", "master_id", "incident_id"),
-    *("community", "grid", "former_places", "occurred_at", "channel", "reported_by", "reported_at"),
+    *("community", "grid", "former_places", "narrowed_from"),
+    *("occurred_at", "channel", "reported_by", "reported_at"),
     *("category", "kind", "urgency", "stated_traits", "danger", "released_picture", "urging"),
     *("cycle", "escalation", "lead", "co_handlers", "order_id", "attempts", "conferences", "time_claim"),
     *("due_at", "due_provisional", "signed", "returned", "review_on", "city_due_at", "confidential_by"),

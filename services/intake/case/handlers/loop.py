@@ -76,8 +76,10 @@ from services.intake.reference.repository import (
     find_category,
     find_category_serving,
     find_unknown_departments,
+    list_codes_around,
 )
 from services.intake.reference.values import Area, is_code
+from services.refusals import UnknownGrid
 
 
 def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
@@ -91,8 +93,7 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
     recogniser = get_recogniser(uow)
     typed = command.text[command.typed_from or 0 : MAX_TEXT_LENGTH]
     found = recogniser.recognise(typed, command.address[:MAX_TEXT_LENGTH])
-    context = context._replace(
-        mention=_check_mention(command.mention or None, context.grid, uow),
+    context = _add_mention(context, command.mention or None, uow)._replace(
         recognised=found,
         resembles_danger=not (found or command.needs_help) and recogniser.resembles_danger(typed),
         is_rescue=recogniser.is_rescue(command.category, found),
@@ -126,12 +127,14 @@ def _choose_place(command: commands.ReportCase, uow: UnitOfWork) -> str | None:
     return (is_window and uow.principal.scope.get("community")) or UNKNOWN_PLACE
 
 
-def _check_mention(mention: PlaceMention | None, known: Area | None, uow: UnitOfWork) -> PlaceMention | None:
-    """Return a mention with the code that its case would get; None if it adds nothing to the known place."""
-    area = mention and find_area(uow, mention.code)
-    if mention is None or area is None or (known and area.code in {known.code, known.community}):
-        return None
-    return msgspec.structs.replace(mention, code=area.code)
+def _add_mention(context: ReportContext, mention: PlaceMention | None, uow: UnitOfWork) -> ReportContext:
+    """Add a mention with the code that its case would get, unless it adds nothing to the known place."""
+    area, known = find_area(uow, mention.code) if mention else None, context.grid
+    if mention is None or area is None or known is None or area.code in list_codes_around(uow, known.code):
+        return context
+    # The dispatcher must be warned of words that name the staff whom she would let read them.
+    screened = msgspec.structs.replace(known, staff=(*known.staff, *area.staff))
+    return context._replace(grid=screened, mention=msgspec.structs.replace(mention, code=area.code))
 
 
 def _join(case: Case, timeline: Sequence[Entry], *, chosen: UUID | None, uow: UnitOfWork) -> Outcome | None:
@@ -170,7 +173,10 @@ def correct_place(command: commands.CorrectPlace, uow: UnitOfWork) -> CaseReceip
     """更正地点: correct the point, address or grid of a case."""
     case = load_for_command(uow, command.case_id)
     grid = None if command.grid_code is None else find_area(uow, command.grid_code)
-    correct = partial(corrections.correct_place, principal=uow.principal, grid=grid, now=uow.now)
+    around = list_codes_around(uow, grid.code) if grid else ()
+    correct = partial(
+        corrections.correct_place, principal=uow.principal, grid=grid, around=around, now=uow.now
+    )
     receipt = save(correct(case, command), uow)
     for repeat in REPEAT_STEP.collect():
         repeat(case, partial(correct, command=msgspec.structs.replace(command, expected_version=None)), uow)
@@ -234,11 +240,21 @@ def classify(command: commands.ClassifyCase, uow: UnitOfWork) -> CaseReceipt:
         uow.principal,
         remits.find_category_for(case, command.category, uow),
         unknown_departments=find_unknown_departments(uow, _list_department_codes(command)),
+        area=_find_accepted_area(case, command, uow),
         is_rescue=case.danger.is_active and get_recogniser(uow).is_rescue(command.category, None),
         now=uow.now,
     )
     remits.check_named(outcome.case, command.lead, command.co_handlers, uow)
     return save_classification(outcome, uow)
+
+
+def _find_accepted_area(case: Case, command: commands.ClassifyCase, uow: UnitOfWork) -> Area | None:
+    """Return the place that a dispatcher names, or else the mentioned one. Raises: UnknownGrid."""
+    if not command.grid:
+        return find_area(uow, case.place.mention.code) if case.place.mention else None
+    if (area := find_area(uow, command.grid)) is None:
+        raise UnknownGrid
+    return area
 
 
 def archive(command: commands.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:

@@ -15,8 +15,8 @@ from services.intake.case.steps.classification import correct_by_rule
 from services.intake.case.steps.local_leads import choose_lead, covers, is_blamed, may_lead
 from services.intake.case.store.repository import MergedStore
 from services.intake.case.store.saving import find_own_category, load_for_command, save
-from services.intake.reference.repository import DepartmentStore, find_category
-from services.intake.reference.values import Category, LocalLead
+from services.intake.reference.repository import find_category, find_local_lead
+from services.intake.reference.values import Category
 
 _WITH_A_LEAD = (State.CLASSIFIED, State.IN_PROGRESS, State.SUSPENDED)
 
@@ -37,13 +37,13 @@ def find_category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None
 
 def check_named(case: Case, lead: str | None, co_handlers: Iterable[str], uow: UnitOfWork) -> None:
     """Check the departments that a dispatcher has named for a case in its new category. Raises: Invalid."""
-    local, category = _find_local_body(lead, uow), find_category(uow, case.classification.category)
+    local, category = find_local_lead(uow, lead), find_category(uow, case.classification.category)
     is_unfit = (
         local
         and category
         and (not may_lead(local, case, category) or is_blamed(local, _list_merged_texts(case, uow)))
     )
-    if case.state in UNRESOLVED and (is_unfit or any(_find_local_body(each, uow) for each in co_handlers)):
+    if case.state in UNRESOLVED and (is_unfit or any(find_local_lead(uow, each) for each in co_handlers)):
         raise Invalid(
             "a local body leads only ordinary cases of its places and categories; correct them "
             "or choose a bureau",
@@ -59,7 +59,7 @@ def reassign_if_blamed(receipt: CaseReceipt, text: str, uow: UnitOfWork) -> Case
     case = load_for_command(uow, receipt.case_id)
     while case.master_id is not None and case.current_incident is None:
         case = load_for_command(uow, case.master_id)
-    local = None if case.current_incident else _find_local_body(case.work.lead, uow)
+    local = None if case.current_incident else find_local_lead(uow, case.work.lead)
     if local is None or not is_blamed(local, [text]):
         return receipt
     if not _reassign(case, uow, to=local.remit.supervisor):
@@ -73,7 +73,7 @@ def reassign_if_moved(receipt: CaseReceipt, uow: UnitOfWork) -> CaseReceipt:
     Returns the receipt of the last step.
     """
     case = load_for_command(uow, receipt.case_id)
-    if (local := _find_local_body(case.work.lead, uow)) is None or covers(local, case):
+    if (local := find_local_lead(uow, case.work.lead)) is None or covers(local, case):
         return receipt
     _reassign(case, uow)
     return _get_latest_receipt(receipt, uow)
@@ -96,12 +96,7 @@ def _reassign(case: Case, uow: UnitOfWork, *, to: str | None = None) -> bool:
 
 def is_local(code: str, uow: UnitOfWork) -> bool:
     """Return whether a department is a property company or a street office."""
-    return _find_local_body(code, uow) is not None
-
-
-def _find_local_body(code: str | None, uow: UnitOfWork) -> LocalLead | None:
-    found = None if code is None else uow.store(DepartmentStore).get(code)
-    return LocalLead(code=found.code, name=found.name, remit=found.remit) if found and found.remit else None
+    return find_local_lead(uow, code) is not None
 
 
 def _list_merged_texts(case: Case, uow: UnitOfWork) -> list[str]:

@@ -92,10 +92,14 @@ class MainCase(NamedTuple):
 
 
 class NewPlace(NamedTuple):
-    """A corrected place: the names of the fields that change, and the grid if it exists."""
+    """A corrected place: the names of the fields that change, and the area if it exists.
+
+    `around` are the codes of that area and of the places above it.
+    """
 
     changed: frozenset[str] = frozenset()
     grid: Area | None = None
+    around: tuple[str, ...] = ()
 
 
 class SiteVisit(NamedTuple):

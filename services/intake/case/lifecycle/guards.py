@@ -11,6 +11,7 @@ from contracts.intake.events import CancelCause, Closure
 from contracts.intake.views.danger import DangerStatus
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import CENTRE
+from contracts.registry.events import UNKNOWN_PLACE
 from contracts.vocabulary import VISIBLE_KINDS, Evidence, MediaKind, Role, Urgency
 from services.distance import measure_distance_m
 from services.intake.case.lifecycle.guard_input import (
@@ -511,6 +512,14 @@ def require_known_new_grid(facts: GuardInput) -> None:
     place = facts.get_request(NewPlace)
     if "grid" in place.changed and place.grid is None:
         raise UnknownGrid
+
+
+def keep_lead_within_place(facts: GuardInput) -> None:
+    """The lead chooses only within the place that it was given. Raises: Invalid."""
+    new, place = facts.get_request(NewPlace), facts.case.place
+    given = place.narrowed_from or place.grid
+    if facts.by is By.DEPARTMENT and "grid" in new.changed and given not in {UNKNOWN_PLACE, *new.around}:
+        raise Invalid("this lies outside the case's place; ask the dispatch centre to move it", field="grid")
 
 
 def require_changed_place(facts: GuardInput) -> None:

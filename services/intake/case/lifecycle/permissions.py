@@ -60,6 +60,8 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
         ) is None:
             raise Forbidden
         return by
+    if step is Step.CORRECT_PLACE and not _may_narrow_as_lead(case, principal):
+        roles -= {By.DEPARTMENT}
     if step in _REPORTER_FIRST and By.REPORTER in roles and case.is_reported_by(principal.account):
         return By.REPORTER
     by = authorize(principal, roles, case.access_scope)
@@ -74,6 +76,13 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
     ):
         raise OwnMatter
     return by
+
+
+def _may_narrow_as_lead(case: Case, principal: Principal) -> bool:
+    """Return whether the caller leads an ordinary case that it got without a grid, and has no wider right."""
+    is_wide = case.place.grid == case.place.community or case.place.narrowed_from is not None
+    is_ordinary = not (case.is_private_matter or case.privacy.held or case.is_incident)
+    return is_wide and is_ordinary and is_lead(case, principal) and not principal.has(By.DISPATCHER)
 
 
 def authorize_actor(

@@ -46,7 +46,7 @@ _SPEAKERS = _REPORTING_SIDE | _DISPATCHER
 _CLASSIFIERS = frozenset({By.DISPATCHER, By.RULE})
 _GRID_WORKER = frozenset({By.GRID_WORKER})
 _WINDOW = frozenset({By.CLERK})
-_AT_THE_PLACE = frozenset({By.GRID_WORKER, By.DISPATCHER})
+_AT_THE_PLACE = frozenset({By.GRID_WORKER, By.DISPATCHER, By.DEPARTMENT})
 # The procedure says which of these act in a case (`four_eyes.py`).
 _CALLERS = frozenset({By.CLERK, By.DISPATCHER, By.INSPECTOR})
 _VISITORS = _CALLERS | _REPORTER
@@ -230,7 +230,8 @@ LOOP: tuple[Row, ...] = (
     *(command(state, Step.SUPPORT, state, _NEIGHBOURS, guard=(guards.require_public_matter,),
               emits=events.CaseSupported, offered=guards.is_not_following) for state in _CLASSIFIED),
     # 更正地点 correct the place
-    *(command(state, Step.CORRECT_PLACE, state, _AT_THE_PLACE, guard=(guards.require_known_new_grid,),
+    *(command(state, Step.CORRECT_PLACE, state, _AT_THE_PLACE,
+              guard=(guards.require_known_new_grid, guards.keep_lead_within_place),
               evidence=(guards.require_changed_place, guards.require_text), emits=events.CasePlaceCorrected)
       for state in ON_THE_WAY),
     # 确认危险 confirm a danger, 排除危险 dismiss it

@@ -15,7 +15,8 @@ from contracts.intake.views.cases import CaseReceipt, KeptFor, Redaction
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import CENTRE, PROCEDURES, CaseAudience, Procedure, Restriction, pick_narrowest
-from contracts.vocabulary import Evidence, MediaKind, Role, Urgency
+from contracts.registry.events import UNKNOWN_PLACE
+from contracts.vocabulary import Evidence, MediaKind, Role, Urgency, get_district_code
 from services.intake.case.model.danger import DANGER_FIELDS, Alarm, Danger
 from services.intake.case.model.privacy import Privacy
 from services.intake.case.model.states import By, State
@@ -94,6 +95,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def is_incident(self) -> bool:
         """Whether this is the main case of an incident."""
         return self.incident_id == self.case_id
+
+    @property
+    def is_placed(self) -> bool:
+        """Whether its place is known, and narrower than the district."""
+        return self.place.grid not in {UNKNOWN_PLACE, get_district_code(self.number)}
 
     @property
     def current_incident(self) -> UUID | None:

@@ -103,6 +103,7 @@ cases = sa.Table(
     sa.Column("absent", JSONB, nullable=False, server_default="[]"),
     sa.Column("watch_building", sa.Text),
     sa.Column("mention", JSONB),
+    sa.Column("narrowed_from", sa.Text),
     # Written from `Case.audience`, so that no query has to work it out again.
     sa.Column("audience", sa.Text),
 )

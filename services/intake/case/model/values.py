@@ -91,6 +91,7 @@ class CasePlace(msgspec.Struct, frozen=True, kw_only=True):
 
     `community` and `grid` each hold the narrowest known place at or above their level, or `UNKNOWN_PLACE`.
     `mention` is a place that the words name; it gives no access, and goes once a person settles the place.
+    `narrowed_from` is the wider place within which the lead has chosen this one.
     `former_places` are its communities and grids before reorganisations. A case without an address follows
     its `watch_building`: that of a missed check-in, or of an applicant who has moved.
     """
@@ -104,6 +105,7 @@ class CasePlace(msgspec.Struct, frozen=True, kw_only=True):
     former_places: tuple[str, ...] = ()
     watch_building: str | None = None
     mention: PlaceMention | None = None
+    narrowed_from: str | None = None
 
     @property
     def longitude_deg(self) -> float | None:

@@ -30,23 +30,36 @@ from services.refusals import EvidenceMissing
 
 
 def correct_place(
-    case: Case, command: CorrectPlace, principal: Principal, grid: Area | None, *, now: datetime
+    case: Case,
+    command: CorrectPlace,
+    principal: Principal,
+    grid: Area | None,
+    *,
+    around: tuple[str, ...] = (),
+    now: datetime,
 ) -> Outcome:
-    """更正地点: correct the location. The timeline names the changed fields, but no address or point."""
+    """更正地点: correct the location. The timeline names the changed fields, but no address or point.
+
+    `around` are the codes of the new area and of the places above it. Naming a place settles a mention.
+    """
     actor = authorize_actor(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
     point = validation.clean_point(command.point)
     requested = _compute_place(
         case, command, command.grid_code and (grid.code if grid else command.grid_code), point
     )
+    if command.grid_code:
+        requested["mention"] = None
     changes = {name: new for name, new in requested.items() if new != getattr(case.place, name)}
-    row = check_step(case, Step.CORRECT_PLACE, actor, text=reason, request=NewPlace(frozenset(changes), grid))
-    detail = {"reason": reason, "changed": ",".join(changes)}
+    row = check_step(
+        case, Step.CORRECT_PLACE, actor, text=reason, request=NewPlace(frozenset(changes), grid, around)
+    )
+    detail = {"reason": reason, "changed": ",".join(each for each in changes if each != "mention")}
     if "grid" in changes and grid is not None:
         changes["community"] = grid.community
-        detail["grid"] = grid.code
-    if command.grid_code:
-        changes["mention"] = None
+        given = case.place.narrowed_from or case.place.grid
+        changes["narrowed_from"] = given if actor.by is By.DEPARTMENT else None
+        detail |= {"grid": grid.code, "from_grid": case.place.grid}
     if point is not None and case.place.point is not None:
         detail["moved_m"] = str(round(measure_distance_m(case.place.point, point)))
     from_grid = case.place.grid if "grid" in changes else None

@@ -6,6 +6,8 @@ from contracts.intake.guessed_place import GUESSED
 from contracts.limits import MAX_PLACE_LENGTH
 from contracts.vocabulary import ChosenPlace, Point
 from services.distance import measure_distance_m
+from services.intake.case.model.case import Case
+from services.intake.reference.values import Area
 
 # A position further from the chosen building is where the phone was, not where the matter is.
 MAX_DISTANCE_M = 300.0
@@ -32,6 +34,15 @@ def compute_place(chosen: ChosenPlace | None, address: str, point: Point | None)
         "address": _prefix_address(chosen.name, address),
         "point": chosen.point if is_far else point,
     }
+
+
+def accept_place(case: Case, area: Area | None) -> Case:
+    """Return a case that lies in `area`, or else where it was, and has no mention left."""
+    if area is None or area.code == case.place.grid:
+        return case.with_changes(mention=None)
+    return case.with_changes(
+        community=area.community, grid=area.code, mention=None, building=None, household=None
+    )
 
 
 def add_stated_place(address: str, text: str) -> str:

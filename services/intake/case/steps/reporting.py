@@ -64,11 +64,11 @@ class ReportContext(NamedTuple):
     number: str = ""
     grid: Area | None = None
     category: Category | None = None
-    mention: PlaceMention | None = None
     recognised: Recognition | None = None
     is_rescue: bool = False
     resembles_danger: bool = False
     form_of_staff: bool = False
+    mention: PlaceMention | None = None
     join: Callable[[Case, Sequence[Entry]], Outcome | None] = lambda _case, _timeline: None
 
 

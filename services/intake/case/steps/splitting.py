@@ -107,6 +107,8 @@ def build_second_case(case: Case, second: SecondCase) -> Case:
         split_with=(case.case_id,),
         accusation=replace(case.accusation or Accusation(), declared=False) if case.is_complaint else None,
         privacy=Privacy(taken_by=case.privacy.taken_by, shared_phone=case.privacy.shared_phone),
+        # The words that name the place are in the first case.
+        mention=case.place.mention and replace(case.place.mention, start=0, end=0),
         **copy_fields(case, _SAME),
     )
     return screening.screen_report(inherit(new, case), second.grid.staff)

@@ -3,6 +3,8 @@
 from datetime import datetime
 from functools import partial
 
+from msgspec.structs import replace
+
 from chassis.principal import Principal
 from chassis.working_calendar import Calendar
 from contracts.intake.commands.cases import (
@@ -25,8 +27,9 @@ from services.intake.case.model.states import By, Step
 from services.intake.case.model.values import Stage
 from services.intake.case.steps import alarms
 from services.intake.case.steps.classification import apply_classification
+from services.intake.case.steps.placing import accept_place
 from services.intake.recognition.recogniser import Recognition
-from services.intake.reference.values import Category
+from services.intake.reference.values import Area, Category
 
 
 def withdraw(
@@ -166,15 +169,17 @@ def classify(
     category: Category | None,
     *,
     unknown_departments: tuple[str, ...] = (),
+    area: Area | None = None,
     is_rescue: bool = False,
     now: datetime,
 ) -> Outcome:
-    """分类: a dispatcher sets the category, and optionally lead and co-handlers.
+    """分类: a dispatcher sets the category, optionally lead and co-handlers, and accepts `area` as the place.
 
     Classifying also confirms a danger that is rated as certain. It confirms a merely possible danger only if
     the category is a rescue category (`is_rescue`).
     """
     actor = authorize_actor(case, Step.CLASSIFY, principal, command.expected_version, now=now)
+    former, case = case.place.grid, accept_place(case, area)
     choice = NewCategory(category, unknown_departments)
     classify_it = partial(
         apply_classification, choice=choice, actor=actor, lead=command.lead, co_handlers=command.co_handlers
@@ -184,7 +189,12 @@ def classify(
         if case.certain or (case.danger.is_active and is_rescue)
         else None
     )
-    return classify_it(case) if confirmed is None else chain_step(confirmed, classify_it)
+    outcome = classify_it(case) if confirmed is None else chain_step(confirmed, classify_it)
+    if case.place.grid == former:
+        return outcome
+    *earlier, entry = outcome.entries
+    detail = entry.detail | {"grid": case.place.grid, "from_grid": former}
+    return outcome._replace(entries=(*earlier, replace(entry, detail=detail)))
 
 
 DECISIONS = {ResumeTriage: resume_triage, RefuseCase: refuse}

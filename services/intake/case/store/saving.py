@@ -9,6 +9,7 @@ from chassis.data.working_years import WorkingYears
 from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
+from contracts.vocabulary import get_district_code
 from services.intake import metrics
 from services.intake.case.access.four_eyes import list_next_roles
 from services.intake.case.hooks import AFTER_SAVE, BEFORE_SAVE
@@ -73,7 +74,7 @@ def get_current_area(uow: UnitOfWork, case: Case) -> Area:
     """Return the area in which a case lies, even if that is no longer in force."""
     if (area := find_area(uow, case.place.grid)) is not None:
         return area
-    district = find_district_code(uow.connection) or case.number.partition("-")[0]
+    district = find_district_code(uow.connection) or get_district_code(case.number)
     return Area(code=case.place.grid, community=case.place.community, district=district)
 
 

@@ -32,6 +32,7 @@ from contracts.intake.views.incidents import (
     PublicIncident,
     Supply,
 )
+from contracts.registry.events import Tier
 from contracts.vocabulary import Role
 from services.intake.case.model.expressions import IS_OPEN, MEANING, has_flag
 from services.intake.case.model.states import UNRESOLVED, By
@@ -46,6 +47,7 @@ from services.intake.incident.running.area import load_area
 from services.intake.incident.running.notifications import notify_staff
 from services.intake.incident.running.overlaps import list_held
 from services.intake.incident.targets import JoinTarget, list_open_incidents
+from services.intake.reference.repository import places
 from services.intake.reference.values import Category
 from services.intake.suggestion.suggesting import (
     Suggester,
@@ -71,6 +73,8 @@ _RECENT = (
     .where(IS_OPEN, c.reported_at >= sa.bindparam("since"), equals_any(c.state, UNRESOLVED))
     .where(c.incident_id.is_(None), ~c.danger, c.confidential_by.is_(None), c.accusation.is_(None))
     .where(~is_one_of(c.reported_by, (By.SYSTEM, By.GOVERNANCE)))
+    # An area is made of grids, so a report that is known only to its street, or not at all, proposes none.
+    .where(c.community.in_(sa.select(places.c.parent).where(places.c.tier == inline(Tier.GRID))))
     .order_by(c.reported_at.desc())
     .limit(inline(500))
 )
