@@ -53,7 +53,8 @@ class Flag(StrEnum):
     BACKLOG = "backlog"
     # It is about property companies, so none of them may lead it.
     ABOUT_PROPERTY_COMPANY = "about_property_company"
-    # It may concern a household, so recurring problems are grouped only by a named place.
+    # It may concern a household, so recurring problems are grouped only by a named place. Without this,
+    # a private category makes none.
     GROUPED_BY_NAME = "grouped_by_name"
     # The published figures count its cases apart from the headline, as disputes or as petitions.
     COUNTED_AS_DISPUTE = "counted_as_dispute"

@@ -357,6 +357,12 @@ RETENTION = (
         why="decisions stay on the record; a problem without one goes when its cases are two years old",
     ),
     Kept(
+        database="intake",
+        table="case_estate",
+        holds="the name of the estate that a case's words mention",
+        why="hot places are counted by it; it goes when the words are erased, or the case is two years old",
+    ),
+    Kept(
         database="dispatch",
         table="work_order_note",
         holds="a department's notes on a case, and who wrote them",

@@ -109,9 +109,14 @@ kinds:
   - rules: [registry.reveal]
     zh: "谁在何时、因何查看了您的信息，或调取了有您在内的名单：供您查询。"
     en: "Who looked at your data or at a list with you on it, when and why, for you to check."
-  - rules: [registry.reorganisation, intake.automatic_setting, intake.recurring_problem, governance.committee_task]
-    zh: "工作人员的调动、交接、决定和工作汇报，以及反复出现问题的地点：用于明确责任。"
-    en: "Staff's transfers, handovers, decisions and task reports, and the places of recurring problems, for accountability."
+  - rules:
+      - registry.reorganisation
+      - intake.automatic_setting
+      - intake.recurring_problem
+      - intake.case_estate
+      - governance.committee_task
+    zh: "工作人员的调动、交接、决定和工作汇报，以及反复出现问题的地点和上报提到的小区：用于明确责任。"
+    en: "Staff's transfers, handovers, decisions and task reports, the places of recurring problems and the estates that reports name, for accountability."
   - rules:
       - governance.community_report_text
       - governance.committee_task where reports @? '$.text ? (@ != "")'

@@ -24,6 +24,8 @@ HOME = f"{THEIRS}-s01-d5-h501"
 QUERY = {
     "/figures/procedures": {"since": "2026-01-01", "until": "2026-02-01"},
     "/figures/review": {"since": "2026-01-01", "until": "2026-02-01"},
+    "/hot-places": {"since": "2012-01-01", "until": "2100-01-01"},
+    "/hot-places/cases": {"place": "c02", "since": "2012-01-01", "until": "2100-01-01"},
     "/homes": {"place": THEIRS},
     "/people": {"place": THEIRS},
     "/units": {"place": THEIRS},

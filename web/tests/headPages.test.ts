@@ -3,6 +3,7 @@ import { h, type Component, type SetupContext } from 'vue'
 import type { OrderView } from '../src/api/types'
 import ApprovalRequest from '../src/desk/approvals/ApprovalRequest.vue'
 import Problems from '../src/desk/cockpit/recurring/Problems.vue'
+import Recurring from '../src/desk/cockpit/recurring/Recurring.vue'
 import Reports from '../src/desk/community/report/Reports.vue'
 import { wideScreen } from '../src/router/router'
 import { account } from '../src/session/session'
@@ -22,6 +23,11 @@ const ANSWERS: Record<string, object> = {
   '/community-reports': { items: [] },
   '/communities/c1/report-draft': { title: {}, first_day: '2012-07-01', last_day: '2012-09-30', sections: [] },
   '/figures/overview': { communities: [1, 38, 6].map((open, index) => ({ group: `c${index + 1}`, open })) },
+  '/hot-places': {
+    estates: ['翠柳新城', '白鹭花园'].map((name, index) => ({ code: `e${index + 1}`, name, cases: 2, open: 1 })),
+    villages: [],
+  },
+  '/hot-places/cases': { items: [{ case_id: 'k', excerpt: '暖气不热', reported_at: '2012-07-01T08:00:00Z' }] },
   '/recurring-problems': { items: [{ problem_id: 'p', place: '南门', excerpt: '', case_ids: [1, 2, 3], recent: 2 }] },
 }
 
@@ -66,4 +72,13 @@ test('a department is not blamed for an order that it cannot read yet', () => {
     show(ApprovalRequest, { order, earlierReturns: [], lacksRedaction }).page.querySelector('h3')!.textContent
   expect(heading(false)).toContain('没有按时签收')
   expect(heading(true)).toMatch(/^等区指导中心写转办稿/)
+})
+
+test('a hot place opens its cases of the period in the address', async () => {
+  location.hash = 'places/lastMonth/e2'
+  onTestFinished(() => void (location.hash = ''))
+  const { page, paths } = show(Recurring)
+  await waitFor(() => expect(page.querySelector('a[href="/cases/k"]')?.textContent).toContain('暖气不热'))
+  expect(page.querySelector('h2')!.textContent).toBe('白鹭花园')
+  expect(paths().at(-1)).toMatch(/^\/hot-places\/cases\?place=e2&since=[\d-]+-01&until=[\d-]+-01/)
 })

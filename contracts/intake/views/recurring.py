@@ -1,4 +1,4 @@
-"""Answers about recurring problems 反复出现的问题."""
+"""Answers about recurring problems 反复出现的问题 and hot places 热点地点."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -62,7 +62,7 @@ class RecurringProblems(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ProblemCase(msgspec.Struct, frozen=True, kw_only=True):
-    """A case of a recurring problem; `building` and `point` are for those who may see its location."""
+    """A case of a problem or hot place; `building` and `point` are for those who may see its location."""
 
     case_id: UUID
     number: str
@@ -103,3 +103,27 @@ class ProblemReceipt(msgspec.Struct, frozen=True, kw_only=True):
     """The recurring problem to which the cases belong after a command."""
 
     problem_id: UUID
+
+
+class HotPlace(msgspec.Struct, frozen=True, kw_only=True):
+    """An estate with its `name`, or the community or village with this `code`; `street` is a code too."""
+
+    code: str
+    name: str | None
+    street: str | None
+    cases: int
+    open: int
+
+
+class HotPlaces(msgspec.Struct, frozen=True, kw_only=True):
+    """The places with the most cases, the highest count first. Private matters are not counted."""
+
+    estates: tuple[HotPlace, ...]
+    villages: tuple[HotPlace, ...]
+
+
+class HotPlaceCases(msgspec.Struct, frozen=True, kw_only=True):
+    """A page of a hot place's cases."""
+
+    items: tuple[ProblemCase, ...]
+    more: bool

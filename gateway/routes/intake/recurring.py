@@ -8,7 +8,12 @@ from msgspec.structs import replace
 
 from contracts.governance.commands.topics import RaiseTopic
 from contracts.intake.commands import recurring as commands
-from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
+from contracts.intake.recurring_queries import (
+    GetRecurringProblem,
+    ListHotPlaceCases,
+    ListHotPlaces,
+    ListRecurringProblems,
+)
 from contracts.intake.views.recurring import ProblemReceipt, RecurringProblem
 from contracts.vocabulary import Role
 from gateway.app_services import principal, send_query
@@ -29,6 +34,8 @@ _DECIDERS = only(Role.DISPATCHER, Role.INSPECTOR)
 _CHANGE = ("not_found", "conflict", "key_reused")
 
 routes.query("/recurring-problems", ListRecurringProblems, _READERS)
+routes.query("/hot-places", ListHotPlaces, _READERS)
+routes.query("/hot-places/cases", ListHotPlaceCases, _READERS)
 routes.command(
     f"{_PROBLEM}/decisions", commands.DecideProblem, _DECIDERS, problems=_CHANGE, example={"step": "referred"}
 )

@@ -1,4 +1,4 @@
-"""Recurring problems."""
+"""Recurring problems and hot places."""
 
 from chassis.features import Every, Feature, NoOpenMatters, impersonal, kept
 from chassis.jobs.child_process import ChildProcess
@@ -11,7 +11,7 @@ RECURRING = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     timers=(Every("group_cases", GROUPING.tick, seconds=60.0, exclusive=True),),
-    tables=(kept("recurring_problem"), impersonal("recurring_grouping")),
+    tables=(kept("recurring_problem", "case_estate"), impersonal("recurring_grouping")),
     matters=NoOpenMatters("A recurring problem groups past cases by place, and is held by no person."),
     todos=todos.TODOS,
 )

@@ -14,6 +14,7 @@ from sklearn.feature_extraction.text import TfidfVectorizer
 from services.intake.recurring.place_names import extend_to_full_name, find_name_endings
 from services.intake.recurring.problem import MIN_CASES, Problem
 from services.intake.recurring.stock_phrases import remove_stock_phrases
+from services.intake.recurring.towns import split_by_town
 
 # The mean similarity within a group. A grid is large, so its reports must say nearly the same.
 _AT_ONE_PLACE, _IN_ONE_GRID = 0.065, 0.45
@@ -28,13 +29,19 @@ _OF_ANY_ADDRESS = ("小区", "号楼", "单元")
 
 
 class Report(NamedTuple):
-    """A case to group; `grid` and `building` are None if they must not be used as its place."""
+    """A case to group; `grid` and `building` are None if they must not be used as its place.
+
+    `town` is its street or town, or the district for a directly governed community. `estate` is the one that
+    its text names.
+    """
 
     case_id: UUID
     text: str
     category: str | None = None
     grid: str | None = None
     building: str | None = None
+    town: str | None = None
+    estate: str | None = None
 
 
 class _Group(NamedTuple):
@@ -125,18 +132,31 @@ def _find_groups(reports: Sequence[Report], matters: _Matters) -> list[_Group]:
 
 
 def _group_by_place(reports: Sequence[Report], matters: _Matters) -> Iterator[_Group]:
-    names, buildings = defaultdict(list), defaultdict(list)
+    towns, buildings = [each.town for each in reports], defaultdict(list)
+    for place, rows in _iter_named_places(reports):
+        for in_one_town in split_by_town(rows, towns).values():
+            yield from matters.group(in_one_town, _AT_ONE_PLACE, place=place)
     for row, report in enumerate(reports):
-        for key in find_name_endings(report.text):
-            names[key].append(row)
         if report.building:
             buildings[report.building].append(row)
-    for key, rows in sorted(names.items()):
-        if MIN_CASES <= len(rows) <= max(_RARE_COUNT, _RARE_SHARE * len(reports)):
-            place = extend_to_full_name(key, [reports[row].text for row in rows])
-            yield from matters.group(rows, _AT_ONE_PLACE, place=place)
     for rows in buildings.values():
         yield from matters.group(rows, _AT_ONE_PLACE)
+
+
+def _iter_named_places(reports: Sequence[Report]) -> Iterator[_Group]:
+    """Yield the reports that name each estate, and then those that name each other place."""
+    estates, endings = defaultdict(list), defaultdict(list)
+    for row, report in enumerate(reports):
+        if report.estate:
+            estates[report.estate].append(row)
+        for key in find_name_endings(report.text):
+            # Two estates may end alike.
+            if key.removesuffix("小区") not in (report.estate or ""):
+                endings[key].append(row)
+    yield from map(_Group._make, sorted(estates.items()))
+    for key, rows in sorted(endings.items()):
+        if MIN_CASES <= len(rows) <= max(_RARE_COUNT, _RARE_SHARE * len(reports)):
+            yield _Group(extend_to_full_name(key, [reports[row].text for row in rows]), rows)
 
 
 def _remove_overlaps(candidates: list[_Group]) -> list[_Group]:

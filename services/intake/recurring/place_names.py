@@ -14,10 +14,18 @@ _COMMON_NOUN = re.compile(
     "[水管]沟|[县进]城|[家开法]庭|[儿办入校]园|菜市场|(?:健身|小)广场|国务院|家属院|"
     "(?:居民|住宅|老旧|安置|影响)小区)$"
 )
-# Somebody's own yard or workshop, and the name that follows a word for a person.
-_PERSONAL = re.compile(r"家(?![具电])\w{0,2}[院场厂]|(?:邻居|房东|租户)\w{2,3}")
+# A common surname that seldom begins another word, unless a place is named after its family, as 李家沟 is.
+PERSON = re.compile(
+    "[王李张刘陈杨赵吴徐孙朱胡郭何郑谢宋冯邓曹彭肖董袁潘蒋蔡魏吕沈姚卢崔谭廖贾邹孟邱尹薛闫郝龚邵](?![家庄村府营寨屯])"
+)
+# Somebody's own yard or workshop, the name after a word for a person, and a name that ends like a place.
+_PERSONAL = re.compile(
+    rf"家(?![具电])\w{{0,2}}[院场厂]|(?:邻居|房东|租户|我叫|姓名|联系人)\w{{2,3}}"
+    rf"|{PERSON.pattern}(?:\w[园苑城庭]|\w{{1,2}}院[子里内门])"
+)
 _NAME_LETTER = re.compile(_LETTER)
-_PHONE = re.compile(r"\d{7,}")
+# A phone's number, or a door's before a name. That of a bus or a factory is the name itself.
+_NUMBER = re.compile(r"\d{7,}|\d+[室户]|\d+(?=\D{3})")
 _MAX_NAME_LENGTH = 16
 _AGREEMENT = 0.7
 
@@ -28,7 +36,7 @@ def find_name_endings(text: str) -> set[str]:
 
 
 def extend_to_full_name(key: str, texts: Sequence[str]) -> str:
-    """Extend a name's ending to the left while most texts agree, stopping at a phone number."""
+    """Extend a name's ending to the left while most texts agree, stopping at a number or a person."""
     name = key
     while len(name) < _MAX_NAME_LENGTH:
         before = Counter(text[at - 1] for text in texts if (at := text.find(name)) > 0)
@@ -36,4 +44,4 @@ def extend_to_full_name(key: str, texts: Sequence[str]) -> str:
         if count < _AGREEMENT * len(texts) or not _NAME_LETTER.match(letter):
             break
         name = letter + name
-    return _PHONE.split(name)[-1]
+    return key if PERSON.search(name.removesuffix(key)) else _NUMBER.split(name)[-1]

@@ -1,17 +1,28 @@
-"""Query handlers for recurring problems."""
+"""Query handlers for recurring problems and hot places."""
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
+from contracts.intake.recurring_queries import (
+    GetRecurringProblem,
+    ListHotPlaceCases,
+    ListHotPlaces,
+    ListRecurringProblems,
+)
 from contracts.intake.titles import build_headline
-from contracts.intake.views.recurring import ProblemCase, RecurringProblem, RecurringProblems
+from contracts.intake.views.recurring import (
+    HotPlaceCases,
+    HotPlaces,
+    ProblemCase,
+    RecurringProblem,
+    RecurringProblems,
+)
 from services.intake.case.access.authority import may_see_location
 from services.intake.case.access.disclosure import may_read
 from services.intake.case.model.case import Case
 from services.intake.case.store.repository import CaseStore
-from services.intake.recurring import course, reads
+from services.intake.recurring import course, hot_places, reads
 from services.intake.recurring.repository import Problems, load_stored_marker
 
 
@@ -46,6 +57,21 @@ def get_problem(database: Database, principal: Principal, query: GetRecurringPro
     )
 
 
+def list_hot_places(database: Database, principal: Principal, query: ListHotPlaces) -> HotPlaces:
+    """Return the estates and villages with the most cases that the caller may see."""
+    with database.snapshot() as connection:
+        return hot_places.list_places(connection, principal, query)
+
+
+def list_hot_place_cases(database: Database, principal: Principal, query: ListHotPlaceCases) -> HotPlaceCases:
+    """Return a page of the cases that count for an estate or a village."""
+    with database.snapshot() as connection:
+        ids = hot_places.list_case_ids(connection, principal, query)
+        cases = CaseStore.find(connection, ids)
+    items = tuple(_build_case_view(cases[each], principal) for each in ids[: query.limit])
+    return HotPlaceCases(items=items, more=len(ids) > query.limit)
+
+
 def _build_case_view(case: Case, principal: Principal) -> ProblemCase:
     exactly = may_see_location(principal, case.access_scope)
     return ProblemCase(
@@ -60,4 +86,9 @@ def _build_case_view(case: Case, principal: Principal) -> ProblemCase:
     )
 
 
-QUERIES = (answer(ListRecurringProblems, list_problems), answer(GetRecurringProblem, get_problem))
+QUERIES = (
+    answer(ListRecurringProblems, list_problems),
+    answer(GetRecurringProblem, get_problem),
+    answer(ListHotPlaces, list_hot_places),
+    answer(ListHotPlaceCases, list_hot_place_cases),
+)

@@ -21,12 +21,13 @@ from chassis.refusal import Invalid, NotFound
 from contracts.intake.recurring_queries import ListRecurringProblems
 from contracts.intake.views.recurring import ProblemSummary
 from contracts.limits import EXCERPT_CHARACTERS
-from contracts.procedures import UNRESTRICTED, Procedure
+from contracts.procedures import UNRESTRICTED
+from contracts.registry.events import UNKNOWN_PLACE
 from services.intake.case.lifecycle.time_limits import compute_conference_due
-from services.intake.case.model.expressions import PROCEDURE
 from services.intake.case.model.tables import cases
+from services.intake.recurring.eligibility import ELIGIBLE, load_eligibility_params
 from services.intake.recurring.problem import MIN_CASES, PERIOD
-from services.intake.recurring.repository import ELIGIBLE, IS_CENTRE, load_eligibility_params, problems
+from services.intake.recurring.repository import problems
 from services.visibility import get_visibility
 
 _EXCERPT_CHARACTERS = sa.bindparam("excerpt", type_=sa.Integer)
@@ -59,13 +60,14 @@ def _select_counted() -> sa.Subquery:
         inline(0) < _EXCERPT_CHARACTERS, sa.func.bool_or(sa.func.strpos(c.text, member.place) > inline(0))
     )
     newest_first = aggregate_order_by(member.case_id, c.reported_at.desc(), member.case_id)
+    commonest_known_place = sa.func.mode().within_group(sa.func.nullif(c.grid, inline(UNKNOWN_PLACE)))
     local = sa.select(cases.c.case_id).where(equals_any(cases.c.community, "communities"))
     return (
         sa.select(
             member.problem_id,
             member.status,
             sa.case((shows_place, member.place), else_=inline("")).label("place"),
-            sa.func.mode().within_group(c.grid).label("grid"),
+            sa.func.coalesce(commonest_known_place, inline(UNKNOWN_PLACE)).label("grid"),
             sa.func.mode().within_group(c.category).label("category"),
             sa.func.array_agg(newest_first).label("case_ids"),
             count.label("size"),
@@ -89,10 +91,9 @@ def _select_summaries(condition: Condition, rank: Callable[[Any], Expression]) -
     found = sa.select(_COUNTED).where(condition).order_by(rank(_COUNTED.c).desc(), _COUNTED.c.problem_id)
     limit, offset = (sa.bindparam(name, type_=sa.BigInteger) for name in ("limit", "offset"))
     page = found.limit(limit).offset(offset).subquery("page")
-    is_readable = sa.or_(inline(Procedure.REPAIR) == PROCEDURE, IS_CENTRE)
-    excerpt = sa.select(
-        sa.case((is_readable, sa.func.left(cases.c.text, _EXCERPT_CHARACTERS)), else_=inline(""))
-    ).where(cases.c.case_id == page.c.case_ids[inline(1)])
+    excerpt = sa.select(sa.func.left(cases.c.text, _EXCERPT_CHARACTERS)).where(
+        cases.c.case_id == page.c.case_ids[inline(1)]
+    )
     decision = sa.func.jsonb_array_elements(problems.c.decisions).column_valued(
         "decision", joins_implicitly=True
     )
@@ -177,7 +178,7 @@ def _read_summaries(
     """Run one of the views' queries for a caller, and add the due time of each referred problem."""
     visible, now = get_visibility(principal), cell_now(connection)
     parameters = {
-        "centre": visible.confidential,
+        **load_eligibility_params(connection, is_centre=visible.confidential),
         "district": visible.district,
         "communities": [visible.community or "", *visible.inherited],
         "recent": now - PERIOD,
@@ -186,9 +187,7 @@ def _read_summaries(
         "shortest": 0,
         "excerpt": EXCERPT_CHARACTERS if principal.has(*UNRESTRICTED.rules.reads) else 0,
     }
-    found = fetch_values(
-        connection, ProblemSummary, query, {**load_eligibility_params(connection), **parameters, **params}
-    )
+    found = fetch_values(connection, ProblemSummary, query, parameters | params)
     calendar = read_calendar(connection)
     return [
         msgspec.structs.replace(each, due_at=compute_conference_due(each.referred_at, calendar).at)

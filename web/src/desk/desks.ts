@@ -146,7 +146,7 @@ export const SECTIONS: Record<SectionName, readonly Desk[]> = {
       name: 'recurring',
       to: '/cockpit/recurring',
       roles: [...DISTRICT, 'committee'],
-      page: () => import('./cockpit/recurring/Problems.vue'),
+      page: () => import('./cockpit/recurring/Recurring.vue'),
     },
     { name: 'tables', to: '/cockpit/tables', roles: DISTRICT, page: () => import('./cockpit/tables/Tables.vue') },
     // For a wall, without the frame.

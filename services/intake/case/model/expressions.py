@@ -24,6 +24,15 @@ def serves(*purposes: Purpose, traits: Expression = c.stated_traits) -> Conditio
     return sa.or_(*(has_key(json_at(traits, "purposes"), inline(each)).is_(True) for each in purposes))
 
 
+def is_private_kind(procedure: Expression, traits: Expression) -> Condition:
+    """Return whether a category makes its cases private; it is never NULL.
+
+    The alarm of a watch stays within its community.
+    """
+    private = (name for name, rules in PROCEDURES.items() if not rules.public)
+    return sa.or_(is_one_of(procedure, private).is_(True), serves(Purpose.WATCH_ALARM, traits=traits))
+
+
 # The same as `Case.traits.meaning`, and NULL for a case without a category.
 MEANING = sa.cast(text_at(c.stated_traits, "meaning"), sa.Integer)
 
@@ -74,12 +83,8 @@ ACCUSED_ROLE = sa.func.coalesce(
 
 # Somebody who asks for such a case by its number does not even get its category.
 IS_WITHHELD = sa.or_(IS_CONFIDENTIAL, c.audience.is_not(None))
-# Such a case is in no public list. The alarm of a watch stays within its community.
-IS_PRIVATE = sa.or_(
-    IS_WITHHELD,
-    ~is_one_of(PROCEDURE, (name for name, rules in PROCEDURES.items() if rules.public)),
-    serves(Purpose.WATCH_ALARM),
-)
+# Such a case is in no public list.
+IS_PRIVATE = sa.or_(IS_WITHHELD, is_private_kind(c.category_procedure, c.stated_traits))
 # The same as `publicity.is_public`, but NULL for a case without a category. It needs `load_public_params`.
 IS_PUBLIC = sa.and_(
     has_meaning(c.category, MEANING, "meanings"),

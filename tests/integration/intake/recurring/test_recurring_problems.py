@@ -103,17 +103,26 @@ def test_a_problem_keeps_its_id_and_takes_only_its_matter_at_its_place(intake, p
 
 @pytest.mark.parametrize(
     ("before", "place"),
-    [("李明13800000000", "翠柳新城"), ("电话2030405", "翠柳新城"), ("在302", "302翠柳新城")],
+    [
+        ("李明13800000000", "翠柳新城"),
+        ("电话2030405", "翠柳新城"),
+        ("在302", "翠柳新城"),
+        ("李明", "翠柳新城"),
+    ],
 )
-def test_a_phone_number_is_no_part_of_a_place(intake, before, place):
+def test_a_person_phone_or_door_is_no_part_of_a_place(intake, before, place):
     report(intake, before + SMOKE, times=3)
     assert [shown(intake, each).summary.place for each in grouped(intake)] == [place]
 
 
 def test_disputes_care_and_a_neighbours_noise_make_no_problem(intake):
     _, sample = next(categories())
-    for code, kind in {"0602": Kind.DISPUTE, "0803": Kind.SERVICE, "0502": Kind.EVENT}.items():
-        intake.tell("registry", (f"category:{code}", redefine(sample, code=code, kind=kind)))
+    for code, kind, name in (
+        ("0602", Kind.DISPUTE, "邻里纠纷"),
+        ("0803", Kind.SERVICE, "独居老人关爱"),
+        ("0502", Kind.EVENT, "生活噪音"),
+    ):
+        intake.tell("registry", (f"category:{code}", redefine(sample, code=code, kind=kind, name_zh=name)))
     for category in ("0602", "0803"):
         report(intake, times=3, category=category)
     report(intake, "楼上那家半夜还在弹琴", times=3, category="0502")

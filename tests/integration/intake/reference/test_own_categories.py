@@ -261,14 +261,22 @@ def test_the_catalogue_has_examples_by_resemblance_and_no_entry_of_an_earlier_me
     assert offered() == {"高龄津贴": "637"}
 
 
-@pytest.mark.parametrize("change", [{"flags": ()}, {"flags": (Flag.GROUPED_BY_NAME,), "meaning": 2}])
-def test_a_recurring_problem_holds_only_what_may_be_grouped_today(intake: Intake, change: Any) -> None:
+def test_an_own_category_without_flags_recurs_until_its_code_gets_another_meaning(intake: Intake) -> None:
     define(intake, "637")
-    recurring.report(intake, category="637")
-    define(intake, "637", flags=(Flag.GROUPED_BY_NAME,))
     cases = recurring.report(intake, times=3, category="637")
     assert list(recurring.grouped(intake).values()) == [cases]
-    define(intake, "637", **change)
+    define(intake, "637", meaning=2)
+    assert recurring.listed(intake) == {}
+
+
+def test_a_private_category_recurs_only_with_its_flag_and_only_for_the_centre(intake: Intake) -> None:
+    define(intake, "637", procedure=Procedure.DISPUTE)
+    recurring.report(intake, category="637")
+    define(intake, "637", procedure=Procedure.DISPUTE, flags=(Flag.GROUPED_BY_NAME,))
+    cases = recurring.report(intake, times=3, category="637")
+    assert list(recurring.grouped(intake).values()) == [cases]
+    assert recurring.listed(intake, recurring.COMMITTEE) == {}
+    define(intake, "637", procedure=Procedure.DISPUTE)
     assert recurring.listed(intake) == {}
 
 

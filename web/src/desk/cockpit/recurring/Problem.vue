@@ -16,7 +16,8 @@ import ActionBar from '../../../ui/layout/ActionBar.vue'
 import PageLayout from '../../../ui/layout/PageLayout.vue'
 import PageSection from '../../../ui/layout/PageSection.vue'
 import Listing from '../../../ui/Listing.vue'
-import { localized, words } from '../../../words/words'
+import { words } from '../../../words/words'
+import CaseEntry from './CaseEntry.vue'
 import DecisionDeadline from './DecisionDeadline.vue'
 import { countByMonth } from './months'
 import RaiseTopic from './RaiseTopic.vue'
@@ -107,24 +108,12 @@ const rejoin = () =>
       </PageSection>
       <PageSection :heading="t.cases">
         <ol>
-          <li v-for="report in problem.cases.slice(0, visibleCount)" :key="report.case_id" class="entry">
+          <CaseEntry v-for="report in problem.cases.slice(0, visibleCount)" :key="report.case_id" :report="report">
             <label v-if="openForm === 'split'">
               <input v-model="selectedCaseIds" type="checkbox" :value="report.case_id" />
               {{ inOneLanguage(report.excerpt) }}
             </label>
-            <a v-else :href="`/cases/${report.case_id}`">{{ inOneLanguage(report.excerpt) || report.number }}</a>
-            <span class="soft">
-              {{
-                [
-                  formatDateTime(report.reported_at),
-                  report.building && localized(report.building.name),
-                  report.closed_at && t.closed(formatDateTime(report.closed_at)),
-                ]
-                  .filter(Boolean)
-                  .join(' · ')
-              }}
-            </span>
-          </li>
+          </CaseEntry>
         </ol>
         <button
           v-if="problem.cases.length > visibleCount"

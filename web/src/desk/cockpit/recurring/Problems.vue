@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
-import { readNames } from '../../../district/names'
+import { nameOfCode } from '../../../district/names'
 import { useChoice } from '../../../router/choice'
 import { wideScreen } from '../../../router/router'
 import Chips from '../../../ui/Chips.vue'
@@ -16,6 +16,7 @@ import { t } from './words'
 
 // 反复出现的问题: groups of cases about one matter at one place.
 
+defineSlots<{ tabs?(): unknown }>()
 const PAGE_SIZE = 20
 const { chosen, choose } = useChoice()
 const view = ref<keyof typeof t.views>('largest')
@@ -27,13 +28,13 @@ const problemsQuery = useQuery(
     skipRefreshAll: true,
   },
 )
-void readNames()
 
 const rows = computed<Row[]>(() =>
   (problemsQuery.data.value?.items ?? []).map(each => ({
     key: each.problem_id,
     name: problemTitle(each),
-    hint: formatCounts(each),
+    // Namesakes differ only in where their cases are.
+    hint: [each.place && nameOfCode(each.grid), formatCounts(each)].filter(Boolean).join(' · '),
     state: each.status ? t.steps[each.status] : '',
     waits: each.status === 'referred',
   })),
@@ -51,6 +52,7 @@ function onChanged(id: string) {
 <template>
   <Panes :title="t.title" :chosen="!!chosen" @back="choose('')">
     <template #tools>
+      <slot name="tabs" />
       <Chips v-model="view" :label="t.show" :options="toOptions(t.views)" @update:model-value="offset = 0" />
     </template>
     <template #list>

@@ -11,7 +11,7 @@ const zh = {
     dismissed: '已忽略',
   },
   none: '这里暂时没有问题。',
-  how: '同一地点的同一件事上报三次以上，就会自动归在一起。全区满20件可归类的案件后开始归并，新上报要等一分钟或更久；未分类的上报只按正文里的地名归并。保密件、关爱服务和家庭邻里纠纷不计入。',
+  how: '同一地点的同一件事上报三次以上，就会自动归在一起。全区满20件可归类的案件后开始归并，新上报要等一分钟或更久；未分类或地点不明的上报只按正文里的地名归并。保密件、关爱服务和涉及个人的事项不计入。',
   gridOnly: '为保护上报人，这里只显示到网格。楼栋和定位仅经办人员可见，需要时请联系区指导中心。',
   previous: '上一页',
   next: '下一页',
@@ -55,6 +55,16 @@ const zh = {
   cases: '相关案件',
   closed: (when: string): string => `${when}结案`,
   record: '处理记录',
+  hot: {
+    title: '热点地点',
+    period: '时段',
+    periods: { days30: '近30天', month: '本月', lastMonth: '上月', year: '近一年' },
+    estates: '小区',
+    villages: '村和社区',
+    counts: (all: number, open: number): string => `共 ${all} 件 · 在办 ${open} 件`,
+    none: '这段时间没有哪个地点有两件以上的案件。',
+    how: '不分类别，按上报件数排列。小区名称取自上报正文，全区满20件后开始识别，新上报要等一分钟或更久。保密件、纠纷、信访、申请办事和关爱服务不计入。',
+  },
 }
 
 const en: typeof zh = {
@@ -68,7 +78,7 @@ const en: typeof zh = {
     dismissed: 'Dismissed',
   },
   none: 'There are no problems here.',
-  how: 'Three or more reports of one matter at one place are grouped automatically. Grouping starts once the district has 20 eligible cases, and a new report takes a minute or more to appear. Until it is classified, only a place named in its text counts. Confidential reports, care, and disputes in families or between neighbours are left out.',
+  how: 'Three or more reports of one matter at one place are grouped automatically. Grouping starts once the district has 20 eligible cases, and a new report takes a minute or more to appear. Until it is classified and has a place, only a place named in its text counts. Confidential reports, care and personal matters are left out.',
   gridOnly: 'To protect reporters, only the grid is shown. Ask the guidance centre if you need the building.',
   previous: 'Previous',
   next: 'Next',
@@ -111,6 +121,16 @@ const en: typeof zh = {
   cases: 'Cases',
   closed: when => `closed ${when}`,
   record: 'Decisions',
+  hot: {
+    title: 'Hot places',
+    period: 'Period',
+    periods: { days30: 'Last 30 days', month: 'This month', lastMonth: 'Last month', year: 'Last 12 months' },
+    estates: 'Estates',
+    villages: 'Villages and communities',
+    counts: (all, open) => `${all} in all · ${open} open`,
+    none: 'No place has two or more cases in this period.',
+    how: 'Cases of all categories count. Estates are read from the reports’ words once the district has 20 cases, and a new report takes a minute or more to appear. Confidential reports, disputes, petitions, applications and care are left out.',
+  },
 }
 
 export const t = bilingual(zh, en)

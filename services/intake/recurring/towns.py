@@ -1,0 +1,22 @@
+"""Tells namesakes apart by the towns of their reports. Pure."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
+
+# A few reports are always filed under the wrong place.
+_CLEAR_SHARE = 0.8
+
+
+def split_by_town(rows: Iterable[int], towns: Sequence[str | None]) -> dict[str | None, list[int]]:
+    """Divide the reports that share a name by their towns.
+
+    Those without a town join the one that has nearly all the others, or else stay among themselves.
+    """
+    found = defaultdict(list)
+    for row in rows:
+        found[towns[row]].append(row)
+    known = Counter({town: len(each) for town, each in found.items() if town})
+    for town, count in known.most_common(1):
+        if count >= _CLEAR_SHARE * known.total():
+            found[town] += found.pop(None, [])
+    return found
