@@ -82,8 +82,8 @@ class FindTickets(IntakeQuery[TicketCases]):
 class FindTicketResults(IntakeQuery[TicketResults]):
     """The city's tickets with their results and replies.
 
-    They are those that were imported on the day `imported_on`, or that of the case `case_id`, or the
-    hundred most urgent of those `awaiting_reply`, or else those with these numbers.
+    They are those that were imported or returned on the day `imported_on`, or that of the case `case_id`, or
+    the hundred most urgent of those `awaiting_reply`, or else those with these numbers.
     """
 
     method: ClassVar[str] = "find_ticket_results"

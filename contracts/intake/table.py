@@ -1,5 +1,6 @@
 """Queries of the table of cases 案件表."""
 
+from datetime import date
 from typing import Annotated, ClassVar
 from uuid import UUID
 
@@ -7,7 +8,7 @@ import msgspec
 
 from contracts.intake.queries import IntakeQuery, Related, WithoutPrivate
 from contracts.intake.views.exports import ReportedSince, ReportedUntil
-from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCases, TablePage
+from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCases, TablePage, TicketLabels
 from contracts.limits import Code, PageSize, Search, Street, described, limited, one_of
 
 _Figure = Annotated[Code, described("The cases behind this figure, from `since` until `until`.")]
@@ -16,6 +17,7 @@ _Work = Annotated[
     one_of("reported", "closed", "open", "late"),
     described("The cases behind this number of `GET /figures/workload`, from `since` until `until`."),
 ]
+_Label = Annotated[str, limited(maxLength=64)]
 _Sort = Annotated[str, one_of("reported", "due", "department", "place", "category", "step")]
 
 
@@ -36,6 +38,10 @@ class TableFilters(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     department: Annotated[Code, described("The department that has the case now.")] | None = None
     since: ReportedSince | None = None
     until: ReportedUntil | None = None
+    source: Annotated[_Label, described("The source of the city's ticket, such as 市长信箱.")] | None = None
+    ticket_kind: Annotated[_Label, described("The kind of the city's ticket, such as 咨询.")] | None = None
+    received_since: Annotated[date, described("The first day on which the city received it.")] | None = None
+    received_until: Annotated[date, described("The day after the last such day.")] | None = None
     handed_over: Annotated[bool, described("Handed over to you, and not archived yet.")] = False
     archivable: Annotated[bool, described("Closed, and the archivist can archive it now.")] = False
     figure: _Figure | None = None
@@ -57,6 +63,12 @@ class GetTablePage(IntakeQuery[TablePage], TableFilters):
     offset: Annotated[int, limited(minimum=0, maximum=10_000_000)] = 0
     limit: PageSize = 50
     related: Related = False
+
+
+class ListTicketLabels(IntakeQuery[TicketLabels]):
+    """The sources and kinds of the tickets that the caller sees."""
+
+    method: ClassVar[str] = "ticket_labels"
 
 
 class ListExportedCases(IntakeQuery[ExportedCases]):

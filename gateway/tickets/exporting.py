@@ -48,11 +48,11 @@ def export_sheet(sheet: Sheet) -> bytes:
             written[each.row] = workbook.format_new_return(known[key]) if each.row in rejected else cells[key]
         else:
             written[each.row] = workbook.format_not_imported(cause)
-    return workbook.write_into_sheet(sheet, written)
+    return workbook.write_into_sheet(sheet, written, returned=planned.returns)
 
 
 def export_day(day: date) -> bytes:
-    """Return a workbook with the result of each ticket that was imported on a day, by the city's number."""
+    """Return a workbook with the result of each ticket that was imported or returned on a day."""
     found = send_query(FindTicketResults(imported_on=day))
     numbers = {normalise_ticket_number(each.ticket): each.ticket for each in found.items}
     cells = _build_cells(found)
@@ -68,7 +68,8 @@ def fetch_findings(found: TicketResults) -> dict[UUID, str]:
             return withdrawal.text
         if ticket.refusal:
             return f"不予受理：{workbook.REFUSALS[ticket.refusal]}"
-        text = texts.get(ticket.handled_as, "")
+        has_result = ticket.state in WITH_RESULT and not ticket.is_rejected
+        text = texts.get(ticket.handled_as, "") if has_result else ""
         return text and "\n更正：".join((text, *ticket.corrections))
 
     return {each.case_id: describe(each) for each in found.items}

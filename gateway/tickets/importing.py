@@ -1,6 +1,7 @@
 """Imports a sheet's rows through the services."""
 
 import time
+from collections import deque
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from itertools import islice
@@ -53,6 +54,7 @@ _WITHIN_S = 20.0
 _BATCH_SIZE, _BATCH_TIMEOUT_S = 200, 30.0
 _OF_ROW = frozenset({"invalid", "unknown_grid", "text_too_short", "text_too_long"})
 _MAX_FAULTS, _SAMPLES = 2_000, 20
+_Change = UpdateTicket | ReturnTicket | AddTicketChanges | ChangeTicketDeadline
 
 
 def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
@@ -124,39 +126,49 @@ def _run_import(
     sheet: Sheet, entries: list[Entry], changes: list[TicketChange], faults: list[SheetFault], key: UUID
 ) -> SheetReport:
     """Send the plan's commands until the time is up, and report what was done and what is left."""
-    # Secrecy comes before the words of a return, and a return reopens the case for other new words.
-    steps = [(each.updating, each.returning, each.adding, each.rescheduling) for each in changes]
-    pending = [each for step in zip(*steps, strict=True) for each in step if each]
-    expected = {each.returning.ticket: each.returned for each in changes if each.returning and each.returned}
-    done, until = list[tuple[Entry, TicketReceipt]](), time.monotonic() + _WITHIN_S
-    while entries and (not done or time.monotonic() < until):
-        entry = entries.pop(0)
-        if receipt := _import_entry(entry, key, faults):
+    waiting = {each.ticket.row: each for each in entries}
+    pending = {each.row: each for each in changes if _list_commands(each)}
+    # A row is finished before the next begins, so that it is either done or left.
+    rows, until = deque(dict.fromkeys((*waiting, *pending))), time.monotonic() + _WITHIN_S
+    done, sent = list[tuple[Entry, TicketReceipt]](), list[object]()
+    returned = list[ReturnedTicket | None]()
+    while rows and (not (done or sent) or time.monotonic() < until):
+        row = rows.popleft()
+        if entry := waiting.pop(row, None):
+            if (receipt := _import_entry(entry, key, faults)) is None:
+                continue
             done.append((entry, receipt))
-    sent, returned = list[object](), list[ReturnedTicket | None]()
-    while pending and not entries and (not sent or time.monotonic() < until):
-        sent.append(command := pending.pop(0))
-        if isinstance(command, ReturnTicket):
-            returned.append(_send_return(command, expected[command.ticket], faults))
-        else:
-            send_command(command)
-    unchanged = {each.ticket for each in pending} - {each.ticket.number for each in entries}
+        for command in _list_commands(change) if (change := pending.get(row)) else ():
+            sent.append(command)
+            if not isinstance(command, ReturnTicket):
+                send_command(command)
+            elif change and change.returned:
+                returned.append(_send_return(command, change.returned, faults))
+    # A ticket that has its case is counted as new, even if its return was refused.
+    new = {entry.ticket.row for entry, receipt in done if receipt.new}
+    faulty = {each.row for each in faults if each.cause is not SheetCause.PHONE}
     return _build_report(
         sheet,
         faults,
-        new=sum(receipt.new for _, receipt in done),
+        new=len(new),
+        faulty=len(faulty.difference(new, rows)),
         rescheduled=sum(isinstance(each, ChangeTicketDeadline) for each in sent),
         updated=len({each.ticket for each in sent if isinstance(each, UpdateTicket | AddTicketChanges)}),
         returned=tuple(filter(None, returned)),
         linked=_list_linked([entry for entry, receipt in done if receipt.new]),
-        left=len(entries) + len(unchanged),
+        left=len(rows),
         dangers=tuple(
             TicketDanger(row=entry.ticket.row, ticket=entry.ticket.number, case_id=receipt.case_id)
             for entry, receipt in done
             if receipt.danger
         ),
-        waiting_dangers=_list_waiting_dangers(entries),
+        waiting_dangers=_list_waiting_dangers(list(waiting.values())),
     )
+
+
+def _list_commands(change: TicketChange) -> list[_Change]:
+    # Secrecy comes before the words of a return, and a return reopens the case for other new words.
+    return [each for each in (change.updating, change.returning, change.adding, change.rescheduling) if each]
 
 
 def _send_return(

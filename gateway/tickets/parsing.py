@@ -22,7 +22,7 @@ from contracts.intake.ticket_imports import SheetCause, SheetFault
 from contracts.intake.views.hotline import REMARKS, HistoricalCase, normalise_ticket_number
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 
-_MAX_NUMBER_LENGTH = _MAX_NAME_LENGTH = 64
+_MAX_NUMBER_LENGTH = _MAX_NAME_LENGTH = _MAX_TIME_LENGTH = 64
 _MAX_LABEL_LENGTH, _MAX_TITLE_LENGTH = 20, 200
 # A spreadsheet keeps 15 digits of a number.
 _EXACT_DIGITS = 15
@@ -250,7 +250,7 @@ def _add_year(text: str, line: Line) -> str:
 def read_moment(line: Line, column: str, *, otherwise: timedelta = timedelta()) -> datetime | None:
     """Return a cell's time in the district's zone, if it is clear; `otherwise` is the default time of day."""
     text = line.text(column)
-    if text is None:
+    if text is None or len(text) > _MAX_TIME_LENGTH:
         return None
     plain = to_half_width(text).strip().removesuffix("前")
     if column != "reported":

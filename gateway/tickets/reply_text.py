@@ -28,10 +28,15 @@ _HANDED_ON = (
     "转[交办派至给]|移交|交办|上报|通知|反馈|督促|责[成令]|协调|安排|联系|受理|收悉|记录|登记|关注|[列纳]入"
 )
 _LATER = "尽快|将于|将会|将在|计划|预计|拟|下一步|后续|正在|争取|择期|耐心等"
-_PROMISE = re.compile(f"将|{_LATER}|已.*(?:{_HANDED_ON})|[转移]交")
+# Only the first 已 is tried, since trying each would take quadratic time.
+_PROMISE = re.compile(f"将|{_LATER}|^[^已]*+已.*(?:{_HANDED_ON})|[转移]交")
 # 将 also marks an object, as in 已将垃圾清走, so only the other words rule out that something was done.
 _DONE = re.compile(
     f"已(?![^已并]*(?:{_HANDED_ON}|{_LATER}))|^(?!.*(?:{_LATER})).*(?:完毕|恢复正常|[^为]了(?!解))"
+)
+_BLANK = re.compile(
+    r"(?<![A-Za-zＸ×])(?:[XxＸ×]{2,}+(?![A-Za-z])|[XxＸ×][年月日号时天])|[_＿]{2,}|年\s+月\s+日"
+    r"|[【\[（(]\s*+(?:(?:请|在此|此处){0,2}(?:填写|填入|输入|待填|待补)[^】\]）)]{0,30}+)?[】\]）)]|\{[^{}]{0,30}\}"
 )
 _SURNAME = (
     "(?!张贴|陈[旧述]|黄[线色]|周[边围末]|马[上路]|高[度空层]|何[时处]|许[多可]|金[额属]|余下|程[序度])"
@@ -76,6 +81,7 @@ def find_warnings(
     finding = _extract_finding(own_words, district)
     found = {
         ReplyWarningKind.PROMISE: [] if is_progress else _find_mere_promises(finding),
+        ReplyWarningKind.BLANK: _BLANK.findall(finding),
         ReplyWarningKind.NAME: _NAME.findall(own_words),
         ReplyWarningKind.NUMBER: _find_private_numbers(own_words, district),
     }
@@ -97,10 +103,10 @@ def _remove_closing(text: str, district: DistrictView) -> str:
 
 
 def _quote(ticket: TicketCase) -> str:
-    """Return the beginning of the caller's words as one line, without the city's remarks."""
+    """Return the title or the beginning of the caller's words as one line, without the city's remarks."""
     if not ticket.is_open:
         return _SEE_TICKET
-    words = ticket.excerpt.partition(REMARKS[:2])[0]
+    words = ticket.headline.partition(REMARKS[:2])[0]
     is_cut = len(words) >= EXCERPT_CHARACTERS
     words = _ONLY_MASKS.sub("", words).replace(MASK, "")
     words = " ".join(_LEAD_IN.sub("", words).split()).strip("，,、：: ")

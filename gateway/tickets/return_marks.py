@@ -114,11 +114,8 @@ def _find_labelled_reason(line: Line) -> str | None:
     for column in ("remarks", "text", "title"):
         text = line.text(column) or ""
         if label := RETURN_LABEL.search(text):
-            return (
-                ""
-                if column == "title" or (column == "text" and not label.start())
-                else text[label.end() :].strip()
-            )
+            is_report = column == "title" or (column == "text" and not label.start())
+            return "" if is_report else text[label.end() :].strip()
     return None
 
 

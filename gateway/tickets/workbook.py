@@ -1,7 +1,7 @@
 """Writes the results of tickets into the rows in which the city sent them."""
 
 import io
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from datetime import datetime
 
 from openpyxl import Workbook
@@ -108,7 +108,9 @@ def _pad(*cells: str) -> tuple[str, ...]:
     return cells + ("",) * (len(_OF_CASE) - len(cells))
 
 
-def write_into_sheet(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> bytes:
+def write_into_sheet(
+    sheet: Sheet, results: Mapping[int, Sequence[str]], *, returned: Container[int] = ()
+) -> bytes:
     """Return the sheet as .xlsx, with the `results` of each row number under `HEADINGS`.
 
     Columns that the file has for them are filled in, and the others are added at its end.
@@ -129,8 +131,8 @@ def write_into_sheet(sheet: Sheet, results: Mapping[int, Sequence[str]]) -> byte
             position = end = end + 1
             grid[heading_row, position] = Cell(heading)
         for number, cells in results.items():
-            # What somebody has written as a result stays until there is one of ours.
-            if cells[index] or not is_result:
+            # What somebody has written as a result stays until there is one of ours, or the city rejects it.
+            if cells[index] or not is_result or number in returned:
                 grid[number, position] = Cell(cells[index])
     return _write_workbook(grid, heading_row)
 

@@ -30,6 +30,7 @@ from tools.bench import imports as import_bench
 from tools.bench import opening as opening_bench
 from tools.bench import phone as phone_bench
 from tools.bench import tables
+from tools.bench import tickets as ticket_bench
 from tools.bench import votes as vote_bench
 from tools.bench.cells import run_cell
 from tools.bench.lists import search as search_bench
@@ -45,6 +46,7 @@ DESKS_FOLDER = REPOSITORY / "var" / "bench-desks"
 PHONE_FOLDER = REPOSITORY / "var" / "bench-phone"
 VOTE_FOLDER = REPOSITORY / "var" / "bench-vote"
 ROSTER_FOLDER = REPOSITORY / "var" / "bench-roster"
+TICKETS_FOLDER = REPOSITORY / "var" / "bench-tickets"
 HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
 
 
@@ -62,6 +64,7 @@ HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
 @click.option("--vote", is_flag=True, help="Measure the ballots of 3,050 households instead.")
 @click.option("--roster", is_flag=True, help="Measure the import of a roster by address instead.")
 @click.option("--history", is_flag=True, help="Measure the import of a previous system's cases instead.")
+@click.option("--tickets", is_flag=True, help="Measure the import of the city's tickets instead.")
 @click.option("--persons", default=import_bench.PERSONS, show_default=True, help="How many with --roster.")
 @click.option(
     "--against",
@@ -79,7 +82,7 @@ HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
 @click.option(
     "--cell", "folder", type=click.Path(file_okay=False, path_type=Path), help="A running cell to measure."
 )
-def main(
+def main(  # noqa: C901 - one branch for each benchmark
     folder: Path | None,
     in_flight: int,
     cases: int | None,
@@ -89,6 +92,7 @@ def main(
     opening: bool,
     roster: bool,
     history: bool,
+    tickets: bool,
     smoke: bool,
     search: bool,
     desks: bool,
@@ -120,6 +124,10 @@ def main(
         added = _measure_history(cases or history_bench.CASES, quiet=as_json)
         _print_results(added, history_bench.show, as_json=as_json)
         sys.exit(0 if added.meets_goals else 1)
+    elif tickets:
+        taken = _measure_tickets(quiet=as_json)
+        _print_results(taken, ticket_bench.show, as_json=as_json)
+        sys.exit(0 if taken.meets_goals else 1)
     elif search:
         found = _measure_search(cases or search_bench.CASES, quiet=as_json)
         _print_results(found, tables.print_search, as_json=as_json)
@@ -213,6 +221,13 @@ def _measure_history(cases: int, *, quiet: bool) -> history_bench.HistoryFigures
     cell, display = Cell(HISTORY_FOLDER), Display(quiet=quiet)
     with run_cell(cell, display), display.stage(f"{cases:,} historical cases are imported"):
         return history_bench.measure(cell, cases)
+
+
+def _measure_tickets(*, quiet: bool) -> ticket_bench.TicketFigures:
+    delete_data(Cell(TICKETS_FOLDER))
+    cell, display = Cell(TICKETS_FOLDER), Display(quiet=quiet)
+    with run_cell(cell, display), display.stage("Files of the city's tickets are imported"):
+        return ticket_bench.measure(cell)
 
 
 def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:

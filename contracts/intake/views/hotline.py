@@ -116,6 +116,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     `excerpt` is then not taken from the ticket's text. Otherwise `text_digest` is a hash of the text, for
     detecting changes. `urgency` is worded as the city's platform words it. A confidential case has neither
     `category` nor `grid`. `excerpt` and `text_digest` leave out the title; `headline` is what lists show.
+    `is_rejected` is true if the city has sent back the case's latest result.
     """
 
     ticket: str
@@ -141,6 +142,7 @@ class TicketCase(msgspec.Struct, frozen=True, kw_only=True):
     grid: str | msgspec.UnsetType = msgspec.UNSET
     meaning: Meaning | msgspec.UnsetType = msgspec.UNSET
     returns: ReturnStanding | msgspec.UnsetType = msgspec.UNSET
+    is_rejected: bool = False
 
     @property
     def is_open(self) -> bool:

@@ -41,6 +41,14 @@ class TablePage(msgspec.Struct, frozen=True, kw_only=True):
     related: int = 0
 
 
+class TicketLabels(msgspec.Struct, frozen=True, kw_only=True):
+    """The commonest sources and kinds of the city's tickets, in its own words, and whether there are any."""
+
+    sources: tuple[str, ...]
+    kinds: tuple[str, ...]
+    has_tickets: bool
+
+
 class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case with as much of its text and address as the caller may read.
 

@@ -49,6 +49,7 @@ class ReplyWarningKind(StrEnum):
 
     NO_FINDING = "no_finding"  # it does not say what was found or done
     PROMISE = "promise"  # it only says what will be done, or who was told
+    BLANK = "blank"  # it has a blank of a ready-made text, such as X月X日
     NAME = "name"  # it names a person
     NUMBER = "number"  # it has a phone or identity number that is not the district's
 

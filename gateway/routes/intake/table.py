@@ -9,7 +9,7 @@ from flask import Response
 from msgspec.structs import replace
 
 from contracts.dispatch.queries import ListResultTexts
-from contracts.intake.table import GetTablePage, ListExportedCases
+from contracts.intake.table import GetTablePage, ListExportedCases, ListTicketLabels
 from contracts.intake.views.table import ExportedCase, ExportedCases, TablePage
 from gateway.app_services import principal, send_query
 from gateway.http.responses import answer
@@ -39,6 +39,9 @@ def table_page(body: dict[str, Any]) -> Response:
     """
     page = send_query(GetTablePage(**body))
     return answer(replace(page, items=decided.add_decisions_to_excerpts(page.items)))
+
+
+routes.query("/cases/table/ticket-labels", ListTicketLabels, STAFF)
 
 
 @routes.view(

@@ -159,7 +159,7 @@ def city_ticket_results(form: dict[str, Any]) -> Response:
 
 @routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(_XLSX,))
 def city_ticket_results_of_day(query: dict[str, Any]) -> Response:
-    """Return the results of the tickets that were imported on one day as .xlsx, by the city's number."""
+    """Return the results of the tickets that were imported or returned on one day as .xlsx."""
     day = query["on"] or to_local_day(system_time())
     return _answer_with_workbook(exporting.export_day(day), f"12345-results-{day}")
 

@@ -11,9 +11,10 @@ from chassis.processing.commands import command
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.hotline import ReturnTicket
 from contracts.intake.views.cases import CaseReceipt
-from contracts.intake.views.hotline import ReturnReceipt
+from contracts.intake.views.hotline import WITH_RESULT, ReturnReceipt
 from contracts.intake.views.ticket_returns import ReturnOutcome
 from contracts.limits import MAX_TEXT_LENGTH
+from contracts.states import CaseState
 from services.intake.case.handlers import remits
 from services.intake.case.handlers.confidentiality import wrap_with_secrecy_check
 from services.intake.case.handlers.corrections import leave_master
@@ -29,13 +30,15 @@ from services.intake.hotline.tickets import Link, Links, Return, Ticket, Tickets
 
 RETURNED = "市12345退回重办。 Returned by the city."
 BEFORE_REASON = "市12345退回重办："
+_AFTER_RESULT = WITH_RESULT | {CaseState.AWAITING_CONFERENCE}
 
 
 def return_ticket(command: ReturnTicket, uow: UnitOfWork) -> ReturnReceipt:
     """Begin a ticket's next round, unless this return is known. Raises: Forbidden, NotFound, Invalid."""
     ticket = load_ticket(command.ticket, uow)
     case = load_for_command(uow, ticket.case_id)
-    standing = build_standing(ticket, case, _load_main(case, uow))
+    main = _load_main(case, uow)
+    standing = build_standing(ticket, case, main)
     if not standing.is_new(command.notice):
         return ReturnReceipt(case_id=case.case_id, outcome=None)
     if standing.outcome is ReturnOutcome.NEW_CASE:
@@ -56,6 +59,7 @@ def return_ticket(command: ReturnTicket, uow: UnitOfWork) -> ReturnReceipt:
         marks=command.notice.marks,
         was_due_at=ticket.due_at,
         addition=len(case.report.additions),
+        rejected=(main.case_id, main.work.cycle) if main.state in _AFTER_RESULT else None,
     )
     returned = replace(
         ticket, case_id=case.case_id, due_at=due_at, round=ticket.round + 1, returns=(*ticket.returns, record)

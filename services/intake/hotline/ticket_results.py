@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
-from chassis.data.sql import Query, equals_any
+from chassis.data.sql import Query, equals_any, text_at
 from chassis.local_time import get_day_start
 from chassis.principal import Principal
 from chassis.processing.queries import answer
@@ -79,7 +79,10 @@ def _build_condition(query: FindTicketResults) -> sa.ColumnElement[bool]:
         )
     since, until = get_day_start(day), get_day_start(day + timedelta(days=1))
     of_day = sa.select(cases.c.case_id).where(cases.c.reported_at >= since, cases.c.reported_at < until)
-    return tickets.c.case_id.in_(of_day)
+    returns = sa.func.jsonb_array_elements(tickets.c.returns).column_valued("each", joins_implicitly=True)
+    returned_at = sa.cast(text_at(returns, "at"), cases.c.reported_at.type)
+    is_returned = sa.exists(sa.select(returns).where(returned_at >= since, returned_at < until))
+    return tickets.c.case_id.in_(of_day) | is_returned
 
 
 def _load_withdrawals(

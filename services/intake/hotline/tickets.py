@@ -107,7 +107,10 @@ class DeadlineChange(CityDeadlineChange, frozen=True, kw_only=True):
 
 
 class Return(msgspec.Struct, frozen=True, kw_only=True):
-    """A return by the city, under this `number`. Its reason is the case's addition with that index."""
+    """A return by the city, under this `number`. Its reason is the case's addition with that index.
+
+    `rejected` is the case and the cycle whose result the city has sent back, if there was one.
+    """
 
     at: datetime
     by: UUID | None
@@ -115,6 +118,7 @@ class Return(msgspec.Struct, frozen=True, kw_only=True):
     marks: tuple[str, ...]
     was_due_at: datetime | None
     addition: int
+    rejected: tuple[UUID, int] | None = None
 
 
 class Link(msgspec.Struct, frozen=True, kw_only=True):
@@ -337,6 +341,7 @@ def _build_view(
         meaning=main.meaning if is_open and main.classification.category else msgspec.UNSET,
         grid=main.place.grid if is_open else msgspec.UNSET,
         returns=build_standing(ticket, case, main),
+        is_rejected=any(each.rejected == (main.case_id, main.work.cycle) for each in ticket.returns),
     )
 
 

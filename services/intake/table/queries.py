@@ -1,5 +1,6 @@
 """Query handlers for the table of cases. No query is prepared, because no plan suits every filter."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
@@ -16,10 +17,17 @@ from chassis.data.sql import Expression, Query, bigint, equals_any, execute_unpr
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Invalid
-from contracts.intake.table import GetTablePage, ListExportedCases, TableFilters
+from contracts.intake.table import GetTablePage, ListExportedCases, ListTicketLabels, TableFilters
 from contracts.intake.titles import build_headline
 from contracts.intake.views.cases import CasePart
-from contracts.intake.views.table import EXPORT_BATCH_SIZE, ExportedCase, ExportedCases, TablePage, TableRow
+from contracts.intake.views.table import (
+    EXPORT_BATCH_SIZE,
+    ExportedCase,
+    ExportedCases,
+    TablePage,
+    TableRow,
+    TicketLabels,
+)
 from services.intake.case.access.conditions import is_visible, split_visible
 from services.intake.case.access.disclosure import find_any_disclosure, hide_unreadable
 from services.intake.case.access.withheld import list_withheld
@@ -32,12 +40,15 @@ from services.intake.case.model.states import SIX_STEPS
 from services.intake.case.queries.cases import MAX_PAGE_SIZE
 from services.intake.case.store import reads
 from services.intake.case.store.repository import WaitStore
+from services.intake.hotline.tickets import tickets
 from services.intake.reference.meanings import FIRST_MEANING
 from services.intake.reference.repository import CategoryStore, load_own_numbers
 from services.intake.reference.values import Category
 from services.intake.table.selection import DUE_AT, GROUP_KEYS, Selection, build_selection
+from services.visibility import get_visibility
 
 c = models.cases.c
+_MAX_LABELS = 100
 # Each of the three kinds has an index of its own.
 _IS_UNARCHIVED = sa.or_(
     IS_OPEN, sa.and_(c.closed_at.is_not(None), c.archived_at.is_(None)), c.aside_at.is_not(None)
@@ -102,6 +113,27 @@ def list_exported_cases(database: Database, principal: Principal, query: ListExp
         )
         numbers, now = load_own_numbers(connection), cell_now(connection)
     return ExportedCases(items=tuple(_build_exported(each, categories, numbers, now=now) for each in shown))
+
+
+def list_ticket_labels(database: Database, principal: Principal, _query: ListTicketLabels) -> TicketLabels:
+    """Return the choices of the filters by a ticket's source and kind."""
+    labels = (tickets.c.source, tickets.c.kind)
+    query = sa.select(*labels, sa.func.count()).join_from(
+        tickets, models.cases, tickets.c.case_id == c.case_id
+    )
+    query = query.where(is_visible(get_visibility(principal))).group_by(*labels).order_by(*labels)
+    sources, kinds = Counter[str](), Counter[str]()
+    with database.reading() as connection:
+        for source, kind, count in execute_unprepared(connection, query):
+            sources[source] += count
+            kinds[kind] += count
+    return TicketLabels(
+        sources=_list_commonest(sources), kinds=_list_commonest(kinds), has_tickets=bool(kinds)
+    )
+
+
+def _list_commonest(labels: Counter[str]) -> tuple[str, ...]:
+    return tuple(label for label, _ in labels.most_common(_MAX_LABELS) if label)
 
 
 def _read_page(connection: Connection, selection: Selection, query: GetTablePage) -> _Page:
@@ -252,5 +284,6 @@ def _collect_fields(view: type[TableRow | ExportedCase], shown: _Shown) -> dict[
 
 QUERIES = (
     answer(GetTablePage, get_table_page),
+    answer(ListTicketLabels, list_ticket_labels),
     answer(ListExportedCases, list_exported_cases),
 )

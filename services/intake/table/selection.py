@@ -25,9 +25,11 @@ from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_
 from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_DUE_BY_DEPARTMENT, IS_OPEN, NEXT_DUE_AT
 from services.intake.case.model.states import SIX_STEPS
 from services.intake.case.model.tables import cases, waits, words
+from services.intake.case.model.validation import clean_text
 from services.intake.case.queries import workload
 from services.intake.figures import models as figures
 from services.intake.figures.queries import build_figure_condition
+from services.intake.hotline.tickets import tickets
 from services.intake.reference.regrouping import load_regrouping
 from services.visibility import Visibility, get_visibility
 
@@ -80,6 +82,8 @@ def build_selection(
     tables: sa.FromClause = cases
     counts: Expression = sa.null()
     terms = [conditions.passes_filters(listing), *_list_progress_conditions(query, now=now)]
+    if of_ticket := _list_ticket_conditions(query):
+        terms.append(c.case_id.in_(sa.select(tickets.c.case_id).where(*of_ticket)))
     if query.figure is not None:
         tables = tables.join(figures.cases, figures.cases.c.case_id == c.case_id)
         figure = build_figure_condition(connection, query, query.figure, now=now)
@@ -131,6 +135,17 @@ def _list_progress_conditions(query: TableFilters, *, now: datetime) -> list[Con
         terms += [IS_OPEN, now <= DUE_AT, get_day_start(to_local_day(now) + timedelta(days=1)) > DUE_AT]
     elif query.due is not None:
         raise Invalid("not one of the choices", field="due")
+    return terms
+
+
+def _list_ticket_conditions(query: TableFilters) -> list[Condition]:
+    """Return the conditions on what the city says of a case's ticket."""
+    labels = ((tickets.c.source, query.source), (tickets.c.kind, query.ticket_kind))
+    terms = [column == clean_text(label, column.name) for column, label in labels if label is not None]
+    if query.received_since is not None:
+        terms.append(tickets.c.received_at >= get_day_start(query.received_since))
+    if query.received_until is not None:
+        terms.append(tickets.c.received_at < get_day_start(query.received_until))
     return terms
 
 

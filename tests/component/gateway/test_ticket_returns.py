@@ -27,6 +27,8 @@ def plan(known):  # noqa: F811
     [
         ({"工单状态": "退回重办"}, "", True),
         ({"工单状态": "待办理", "工单类型": "重办件"}, "", True),
+        ({"工单类型": "重办单", "转办意见": "仍未修好"}, "仍未修好", True),
+        ({"标题": "【重办】夜里太黑"}, "", True),
         ({"是否重办": "是"}, "", True),
         ({"状态": "已退回"}, "", False),
         ({"退回原因": "仍未修好 请联系13912345678"}, "仍未修好 请联系****", False),
@@ -50,6 +52,8 @@ def test_a_return_is_recognised(plan, cells, reason, is_explicit):
     [
         {},
         *({"工单状态": each} for each in ("办理中", "1", "未退回", "无需重办", "申请退回", "退回市平台")),
+        {"工单类型": "办理单", "转办意见": "请及时办理。"},
+        {"转办意见": "请及时办理。"},
         {"是否重办": "否", "重办次数": "0", "退回原因": "无"},
         {"工单状态": "办理中", "是否紧急": "是", "是否回访": "是"},
         {"诉求内容": f"{TEXT}，身份证也要重新办理"},
@@ -76,3 +80,16 @@ def test_a_number_that_masking_would_hide_is_still_quoted_also_from_the_same_she
     first = "140303202603020017"
     given = ({"工单编号": first}, {"诉求内容": f"工单{first}没有解决，{NUMBER}也是，电话13912345678"})
     assert [each.quotes for each in plan(*given, number="X").plan.entries] == [(), (first,)]
+
+
+@pytest.mark.parametrize(
+    ("due", "read_as"),
+    [
+        ("2030/3/8 0:00:00", "2030-03-08 23:59:59"),
+        ("2030年3月8日 00:00", "2030-03-08 23:59:59"),
+        ("2030/3/8 0:00:01", "2030-03-08 00:00:01"),
+        ("2030-03-08T00:00:00+08:00", "2030-03-08 00:00:00"),
+    ],
+)
+def test_a_deadline_with_a_time_of_zero_and_no_zone_means_that_whole_day(plan, due, read_as):
+    assert f"{plan({'办理期限': due}).tickets[2].due_at:%F %T}" == read_as

@@ -1,14 +1,18 @@
 """What the city changes in a known ticket reaches its case, once."""
 
 import io
+from uuid import uuid4
 
 import pytest
 from openpyxl import load_workbook
 
+from gateway.tickets import importing
+from services.registry.demo import HOME_GRID
 from tests.integration.loop import test_stopped_writes
 from tests.integration.loop.test_city_deadlines_and_returns import confirm, finish, import_ticket, send
 from tests.integration.loop.test_stopped_writes import API, DISPATCHER
-from tests.integration.loop.todo_lists import HOTLINE, change
+from tests.integration.loop.test_ticket_replies import export as export_today
+from tests.integration.loop.todo_lists import CITY_OFFICER, HOTLINE, change
 from tools.bench.generated.tickets import make_workbook
 
 desk = test_stopped_writes.desk
@@ -55,7 +59,10 @@ def test_a_return_that_is_not_imported_yet_is_exported_without_the_rejected_repl
 
     def export(reason):
         file = make_workbook(
-            [["工单编号", "诉求内容", "退回原因"], [ticket["number"], ticket["text"], reason]]
+            [
+                ["工单编号", "诉求内容", "退回原因", "办理结果"],
+                [ticket["number"], ticket["text"], reason, "上次的结果"],
+            ]
         )
         answer = desk._client._browser.post(
             f"{API}/city-tickets/results",
@@ -86,3 +93,50 @@ def test_only_a_changed_title_is_news_and_it_is_the_same_matter(desk):
     assert list_additions(desk, case) == ["市12345更新内容：老人摔倒过。"]
     untitled, _ = import_ticket(desk)
     assert send(desk, untitled | {"title": "夜里太黑"})["updated"] == 0
+
+
+def test_the_table_filters_by_source_kind_and_day_of_receipt(desk):
+    source = uuid4().hex[:8]
+    given = (("咨询", "2026-01-11 23:59"), ("投诉", "2026-01-12"))
+    first, second = (import_ticket(desk, source=source, kind=kind, reported=at)[1] for kind, at in given)
+
+    def find(**filters):
+        page = desk.post(DISPATCHER, "/cases/table", {"source": source} | filters)
+        return {f"/cases/{each['case_id']}" for each in page["items"]}
+
+    assert find() == {first, second}
+    assert find(ticket_kind="咨询") == find(received_until="2026-01-12") == {first}
+    assert find(received_since="2026-01-12") == {second}
+    assert source in desk.get(DISPATCHER, "/cases/table/ticket-labels")["sources"]
+    assert source not in desk.get(CITY_OFFICER, "/cases/table/ticket-labels")["sources"]
+
+
+def test_the_download_of_a_day_has_its_returned_tickets_without_the_rejected_result(desk):
+    ticket, case = import_ticket(desk)
+    finish(desk, case)
+    confirm(desk, case, "路灯已修复。")
+    case_id = case.rpartition("/")[2]
+    earlier = "UPDATE cases SET reported_at = reported_at - interval '3 days' WHERE case_id = :id"
+    change(desk, "intake", earlier, id=case_id)
+    send(desk, ticket | {"return_reason": "仍未修好"})
+    assert export_today(desk, case) == (None, None, "未确认")
+
+
+def test_a_rejected_result_stays_out_when_the_conference_closes_its_case(desk):
+    ticket, case = import_ticket(desk)
+    finish(desk, case)
+    statement, case_id = "UPDATE cases SET state = :state WHERE case_id = :id", case.rpartition("/")[2]
+    change(desk, "intake", statement, state="awaiting_conference", id=case_id)
+    send(desk, ticket | {"return_reason": "仍未修好"})
+    change(desk, "intake", statement, state="closed", id=case_id)
+    assert export_today(desk, case) == (None, None, "未确认")
+
+
+def test_an_import_that_stops_halfway_counts_each_ticket_once(desk, monkeypatch):
+    monkeypatch.setattr(importing, "_WITHIN_S", 0)
+    tickets = [
+        {"number": uuid4().hex, "text": "长椅断了", "place": HOME_GRID, "return_count": 1} for _ in range(3)
+    ]
+    reports = [send(desk, *tickets) for _ in tickets]
+    counts = [(each["new"], each["known"], each["left"], len(each["returned"])) for each in reports]
+    assert counts == [(1, 0, 2, 1), (1, 1, 1, 1), (1, 2, 0, 1)]

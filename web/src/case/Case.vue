@@ -64,12 +64,19 @@ const isSettled = ref(false)
 const settleTimer = setTimeout(() => (isSettled.value = true), SETTLE_MS)
 onScopeDispose(() => clearTimeout(settleTimer))
 
+/** The report has a title, or begins with a greeting. */
+const hasOwnHeading = computed(() => !!props.view?.excerpt && !props.view.text.startsWith(props.view.excerpt))
 const isTooLongForHeading = computed(
   () =>
     text.value.length > MAX_HEADING_LENGTH ||
+    hasOwnHeading.value ||
     (props.view?.restriction?.procedure === 'application' && firstSentence(text.value) !== text.value) ||
     (!!props.view?.decision && text.value.includes('\n')),
 )
+const heading = computed(() => {
+  if (hasOwnHeading.value) return props.view!.title ?? firstSentence(props.view!.excerpt!)
+  return isTooLongForHeading.value ? firstSentence(text.value) : text.value
+})
 const deadline = computed(() =>
   props.order ? orderDeadline(props.order, ledger.value) : caseDeadline(props.view!, entries.value, ledger.value),
 )
@@ -102,7 +109,7 @@ function onBarDone(name: string, receipt: unknown) {
   <article class="case on-desk">
     <PageLayout :rail-label="t.facts">
       <Letterhead print-only />
-      <CaseHead :heading="isTooLongForHeading ? firstSentence(text) : text" />
+      <CaseHead :heading="heading" />
       <Alerts />
       <StageProgress
         v-if="view && !order?.sandbox"

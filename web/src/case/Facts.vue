@@ -56,7 +56,8 @@ const facts = computed(() => {
   const writtenAt = wasQueued && t.madeAt(formatDateTime(view.occurred_at))
   // Whoever chooses to be anonymous gets a confidential report; other callers just left no number.
   const anonymityNote = view?.anonymous && (view.confidential ? t.anonymous : t.noContact)
-  const source = view ? [t.channels[view.channel], writtenAt, anonymityNote] : []
+  const ticket = view?.city_ticket
+  const source = view ? [ticket?.source || t.channels[view.channel], writtenAt, anonymityNote] : []
   const withheld = view?.address === null && (hasRole('inspector') || hasRole('archivist')) && t.addressWithheld
   const [grid, address] = hasPlace.value ? [names.place(subject.grid, at), view?.address] : []
   const note = hasPlace.value && withheld
@@ -70,7 +71,9 @@ const facts = computed(() => {
       ? { name: t.source, lines: source }
       : { name: t.reported, lines: [[view && formatDateTime(at), ...source].filter(Boolean).join(' · ')] },
     { name: words.number, lines: [!isInRail && subject.number] },
-    { name: t.cityTicket, lines: [view?.city_ticket && describeTicket(view.city_ticket)] },
+    { name: t.cityTicket, lines: [ticket && describeTicket(ticket)] },
+    { name: t.cityReceived, lines: [ticket?.received_at && formatDateTime(ticket.received_at)] },
+    { name: t.cityKind, lines: [ticket?.kind] },
   ]
   return all.map(fact => ({ ...fact, lines: fact.lines.filter(Boolean) })).filter(({ lines }) => lines.length)
 })

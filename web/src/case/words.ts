@@ -275,6 +275,8 @@ const zh = {
   askTheChecker: '办错了，要退回重办？',
   askTheCheckerHow: '请网格员选“核查不通过”，案件就会退回，那时可以换部门。',
   cityTicket: '12345工单',
+  cityReceived: '市里受理',
+  cityKind: '类型',
   cityUrgency: (said: string): string => `紧急程度：${said}`,
   formerTicket: (number: string): string => `曾误记为${number}`,
   phoneLater: '对方没有留电话。后来留了的，请带电话再登记一次，写上本件的编号，由调度员并案。',
@@ -651,6 +653,8 @@ const en: typeof zh = {
   askTheCheckerHow:
     'Ask the grid worker to fail the check, which sends the case back. It can then go to another department.',
   cityTicket: '12345 ticket',
+  cityReceived: 'City received',
+  cityKind: 'Kind',
   cityUrgency: said => `urgency: ${said}`,
   formerTicket: number => `first entered as ${number}`,
   phoneLater:

@@ -26,7 +26,9 @@ const Case = preloadComponent<Component>(() => {
 const caseQuery = useQuery(() => url('/cases/{case_id}', { case_id: caseId }))
 provide(ASKED_AT, caseQuery.at)
 const caseView = caseQuery.data
-const title = computed(() => (caseView.value ? firstSentence(caseTitle(caseView.value.text, caseView.value)) : ''))
+const title = computed(() =>
+  caseView.value ? firstSentence(caseTitle(caseView.value.excerpt || caseView.value.text, caseView.value)) : '',
+)
 /** The open step is stored in the URL. */
 const { chosen, choose } = useChoice()
 

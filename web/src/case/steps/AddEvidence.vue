@@ -18,7 +18,7 @@ const send = () =>
   form.enqueue({
     kind: 'evidence',
     path: url('/cases/{case_id}/evidence', props.case),
-    title: caseTitle(props.case.text, props.case),
+    title: caseTitle(props.case.excerpt || props.case.text, props.case),
     body: {},
     caseId: props.case.case_id,
     shots: files,

@@ -87,7 +87,7 @@ async function submit() {
   await form.enqueue({
     kind: passes ? 'check' : 'failCheck',
     path: url(passes ? '/cases/{case_id}/checks' : '/cases/{case_id}/checks/failed', props.case),
-    title: caseTitle(props.case.text, props.case),
+    title: caseTitle(props.case.excerpt || props.case.text, props.case),
     caseId: props.case.case_id,
     body: {
       ...(position.value && { point: position.value }),

@@ -101,7 +101,7 @@ const send = <T extends Target<'post'>>(path: T, submission: Pick<Submission<NoI
     .enqueue<T>({
       ...submission,
       path,
-      title: caseTitle(props.case.text, props.case),
+      title: caseTitle(props.case.excerpt || props.case.text, props.case),
       caseId: props.case.case_id,
       ...(submission.kind === 'answer' && { shots: { evidence: attachments.value } }),
       ...(submission.kind.endsWith('satisfied') && { times: { done_at: Date.now() } }),
@@ -112,7 +112,7 @@ async function sendRecordings() {
   await enqueue({
     kind: 'answer',
     path: url('/cases/{case_id}/additions', props.case),
-    title: caseTitle(props.case.text, props.case),
+    title: caseTitle(props.case.excerpt || props.case.text, props.case),
     caseId: props.case.case_id,
     body: { text: voiceWords.inRecording },
     shots: { evidence: files.sounds },

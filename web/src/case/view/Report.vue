@@ -18,7 +18,11 @@ const ConfidentialNotice = defineAsyncComponent(() => import('../confidential/Co
 const KeptNotice = defineAsyncComponent(() => import('../confidential/KeptNotice.vue'))
 const Pictures = defineAsyncComponent(() => import('../Pictures.vue'))
 
-const { view, text, files, timelineLines, wording, isLead, onStepDone } = useCase()
+const { view, text, files, timelineLines, wording, isLead, isPhone, onStepDone } = useCase()
+/** At a desk the title, which is the text's first line, stands in the heading. */
+const body = computed(() =>
+  view.value?.title && !isPhone ? text.value.slice(text.value.indexOf('\n') + 1) : text.value,
+)
 /** Staff read the city's reason for a return in its own notice. */
 const additions = computed(() => {
   const noticed = view.value && !hasRole('resident') ? listOpenReturns(view.value) : []
@@ -34,7 +38,7 @@ const ownFiles = computed(() =>
 </script>
 
 <template>
-  <p v-if="showsText" class="text">{{ text }}</p>
+  <p v-if="showsText" class="text">{{ body }}</p>
   <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
   <Additions v-slot="addition" :added="additions">
     <AddToAddressButton

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { useQuery } from '../../api/query'
 import { communities, departments, streets } from '../../district/names'
 import CategoryField from '../../pickers/CategoryField.vue'
 import FindField from '../../pickers/FindField.vue'
@@ -18,6 +19,12 @@ import { t } from './words'
 const props = defineProps<{ atTriage?: boolean }>()
 const filters = defineModel<TableFilters>({ required: true })
 
+type DayFilter = 'since' | 'until' | 'received_since' | 'received_until'
+const labels = props.atTriage ? undefined : useQuery(() => '/cases/table/ticket-labels').data
+/** A saved view may have a label that is no longer offered. */
+const toLabelOptions = (offered: string[] = [], chosen = '') =>
+  [...new Set([...offered, chosen])].filter(Boolean).map(label => ({ value: label, label }))
+
 const dropdowns = computed(() => {
   const { street, community, grid } = filters.value
   const grids = places.value.filter(place => place.code === grid || (place.parent === community && isOffered(place)))
@@ -28,6 +35,12 @@ const dropdowns = computed(() => {
     { name: 'street', label: t.street, options: streets.value.map(name => ({ value: name, label: name })) },
     { name: 'community', label: t.columns.community, options: toOptions(streetCommunities) },
     { name: 'grid', label: t.columns.grid, options: community || grid ? toOptions(grids) : [] },
+    { name: 'source', label: t.source, options: toLabelOptions(labels?.value?.sources, filters.value.source) },
+    {
+      name: 'ticket_kind',
+      label: t.ticketKind,
+      options: toLabelOptions(labels?.value?.kinds, filters.value.ticket_kind),
+    },
   ]
   return all.filter(({ options }) => Object.keys(options).length)
 })
@@ -44,13 +57,25 @@ function setFilter(name: keyof TableFilters, value: unknown) {
   filters.value = mergeFilters(filters.value, { ...DEPENDENT_FILTERS[name], [name]: value })
 }
 
-/** The `until` filter is exclusive, while its field shows the last included day. */
-const lastDay = computed(() => (Date.parse(filters.value.until ?? '') ? addDays(filters.value.until!, -1) : ''))
+const days = computed(() => {
+  const { work, received_since: since, received_until: until } = filters.value
+  const all: [name: DayFilter, label: string][] = [
+    ['since', work ? t.firstDay : t.since],
+    ['until', work ? t.lastDay : t.until],
+    ['received_since', t.receivedSince],
+    ['received_until', t.receivedUntil],
+  ]
+  return labels?.value?.has_tickets || since || until ? all : all.slice(0, 2)
+})
 
-function setDay(name: 'since' | 'until', event: Event) {
+/** An `until` filter is exclusive, while its field shows the last included day. */
+const shift = (name: DayFilter, day: string | undefined, by: number) =>
+  name.endsWith('until') && Date.parse(day ?? '') ? addDays(day!, by) : day
+
+function setDay(name: DayFilter, event: Event) {
   const day = (event.target as HTMLInputElement).value
   const isYearIncomplete = day && !/^2\d{3}-/.test(day)
-  if (!isYearIncomplete) setFilter(name, day && name === 'until' ? addDays(day, 1) : day)
+  if (!isYearIncomplete) setFilter(name, shift(name, day, 1))
 }
 </script>
 
@@ -85,11 +110,14 @@ function setDay(name: 'since' | 'until', event: Event) {
     >
       <option value="">{{ t.any }}</option>
     </SelectField>
-    <FormField id="filter-since" v-slot="{ control }" :label="filters.work ? t.firstDay : t.since">
-      <input v-bind="control" class="input" type="date" :value="filters.since" @change="setDay('since', $event)" />
-    </FormField>
-    <FormField id="filter-until" v-slot="{ control }" :label="filters.work ? t.lastDay : t.until">
-      <input v-bind="control" class="input" type="date" :value="lastDay" @change="setDay('until', $event)" />
+    <FormField v-for="[name, label] in days" :id="`filter-${name}`" :key="name" v-slot="{ control }" :label="label">
+      <input
+        v-bind="control"
+        class="input"
+        type="date"
+        :value="shift(name, filters[name], -1)"
+        @change="setDay(name, $event)"
+      />
     </FormField>
   </div>
 </template>

@@ -20,6 +20,11 @@ export interface TableFilters {
   department?: string
   since?: string
   until?: string
+  /** What the city says of a case's ticket. */
+  source?: string
+  ticket_kind?: string
+  received_since?: string
+  received_until?: string
   handed_over?: boolean
   archivable?: boolean
   /** The cases behind a figure, from `since` until `until`. */
@@ -50,6 +55,10 @@ const TEXT_FILTERS = [
   'department',
   'since',
   'until',
+  'source',
+  'ticket_kind',
+  'received_since',
+  'received_until',
 ]
 const DRILL_DOWN_FILTERS = ['figure', 'scope', 'group', 'work', 'sort']
 const BOOLEAN_FILTERS = ['open', 'handed_over', 'archivable', 'counts', 'descending', 'without_private']

@@ -13,7 +13,7 @@ import { t } from './words'
 const { item } = defineProps<{ item: AgendaItem }>()
 
 const view = item.excerpt == null ? useQuery(() => url('/cases/{case_id}', item)).data : undefined
-const title = computed(() => caseTitle(item.excerpt ?? view?.value?.text, item))
+const title = computed(() => caseTitle(item.excerpt ?? view?.value?.excerpt, item))
 </script>
 
 <template>

@@ -8,6 +8,7 @@ const zh = {
   warnings: {
     no_finding: () => '没有写查到了什么、做了什么。',
     promise: quoted => `只有承诺或转办，没有写做了什么：${quoted}`,
+    blank: quoted => `还有没填的空：${quoted}`,
     name: quoted => `可能写出了别人的姓名：${quoted}`,
     number: quoted => `写有电话或证件号码：${quoted}。个人的请删去，单位的办公电话可以保留。`,
     reporter: quoted => `这是保密件，这些话可能暴露来电人：${quoted}`,
@@ -39,6 +40,7 @@ const en: typeof zh = {
   warnings: {
     no_finding: () => 'It does not say what was found or done.',
     promise: quoted => `It only promises or passes the matter on: ${quoted}`,
+    blank: quoted => `It has blanks that are not filled in: ${quoted}`,
     name: quoted => `It may give somebody’s name: ${quoted}`,
     number: quoted => `It has a phone or identity number: ${quoted}. Take out a person’s; an office’s phone may stay.`,
     reporter: quoted => `The case is confidential, and this may give the caller away: ${quoted}`,
