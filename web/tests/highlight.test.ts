@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { splitAtMatches } from '../src/desk/cases/highlight'
+import { splitAtMatches } from '../src/ui/highlight'
 
 it.each([
   ['门口乱停车了', ['乱停', '停车'], '门口[乱停车]了'],

@@ -14,6 +14,7 @@ import CaseRail from './desk/CaseRail.vue'
 import DeskTimeline from './desk/DeskTimeline.vue'
 import StageProgress from './desk/StageProgress.vue'
 import { t } from './desk/words'
+import CasePlace from './handling/CasePlace.vue'
 import CaseHold from './queue/CaseHold.vue'
 import { addedSinceResult, redirectNumbers, actorName, type TimelineLine } from './timeline'
 import Alerts from './view/Alerts.vue'
@@ -123,6 +124,7 @@ function onBarDone(name: string, receipt: unknown) {
       <Standing />
       <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(timelineLines)" />
       <div class="report"><Report :shows-text="isTooLongForHeading" /></div>
+      <CasePlace v-if="view && !view.incident_id && allows(view, 'correct_place')" :view="view" />
       <slot :lines="timelineLines" />
       <DeskTimeline v-if="timelineLines.length" :lines="timelineLines" />
       <Orders

@@ -3,7 +3,8 @@ import { useQuery } from '../api/query'
 import type { DepartmentView } from '../api/types'
 import { nameOfCategory, type Classified } from '../district/categoryName'
 import { nameAt } from '../district/history'
-import { places, retryLater } from '../session/session'
+import { placeLabel } from '../district/placeLabel'
+import { retryLater } from '../session/session'
 
 /** Returns the name that a code had at a given time, or an ellipsis while it is unknown. */
 type NameAt = (code: string, at: string) => string
@@ -32,7 +33,7 @@ export function useNames(subject?: Subject): Names {
 export function createNames(departments: () => DepartmentView[] | undefined, subject?: Subject): Names {
   return {
     department: (code, at) => nameAt(findByCode(departments(), code), at) || '…',
-    place: (code, at) => nameAt(findByCode(places.value, code), at) || '…',
+    place: (code, at) => placeLabel(code, at),
     category: (category, at) =>
       nameOfCategory(subject?.()?.category === category ? subject() : { category }, at) || '…',
   }

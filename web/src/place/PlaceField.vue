@@ -13,6 +13,8 @@ const props = defineProps<{
   simple?: boolean
   /** Hides the label, and asks for the address only once a place is known. */
   compact?: boolean
+  /** What to show for the chosen place, if the slot `finder` offers more than buildings and grids. */
+  name?: string
 }>()
 const place = defineModel<Place>({ required: true })
 const PlaceFinder = preloadComponent(() => import('./PlaceFinder.vue'))
@@ -41,7 +43,8 @@ function updateAndClosePicker(changes: Partial<Place>) {
 
 /** Choosing a building or grid removes a pin that lies elsewhere. */
 function choosePlace({ key }: { key: string }) {
-  const isElsewhere = hasPin.value && !isPointAt(place.value.point!, findPlace(key)!)
+  const chosen = findPlace(key)
+  const isElsewhere = hasPin.value && chosen && !isPointAt(place.value.point!, chosen)
   updateAndClosePicker({
     grid: key,
     ...(key !== place.value.grid && { home: null }),
@@ -58,9 +61,9 @@ const chooseHome = (home: Home | null) => updateAndClosePicker({ home })
     <p v-if="!compact" class="label">{{ words.whereIsIt }}</p>
     <div class="wrap">
       <button id="place" type="button" class="button opens" aria-haspopup="dialog" @click="openPicker = 'building'">
-        {{ nameOf(selectedPlace) || words.chooseBuilding }}
+        {{ name || nameOf(selectedPlace) || words.chooseBuilding }}
       </button>
-      <button v-if="selectedPlace || hasPin" type="button" class="button plain" @click="clear">
+      <button v-if="place.grid || hasPin" type="button" class="button plain" @click="clear">
         {{ words.clearPlace }}
       </button>
       <button
@@ -104,7 +107,9 @@ const chooseHome = (home: Home | null) => updateAndClosePicker({ home })
     >
       <MarkPlace v-if="openPicker === 'point'" :place="place" @marked="updateAndClosePicker" />
       <HouseholdFinder v-else-if="openPicker === 'household'" :building="selectedPlace!.code" @chosen="chooseHome" />
-      <PlaceFinder v-else :among="offeredPlaces()" :here="place.point" @chosen="choosePlace" />
+      <slot v-else name="finder" :choose="choosePlace">
+        <PlaceFinder :among="offeredPlaces()" :here="place.point" @chosen="choosePlace" />
+      </slot>
     </Sheet>
   </div>
 </template>

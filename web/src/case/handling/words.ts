@@ -2,6 +2,13 @@ import { formatFullDate } from '../../time/format'
 import { bilingual } from '../../words/words'
 
 const zh = {
+  place: '地点',
+  foundIn: { title: '取自标题', address: '取自地址', text: '取自正文' },
+  change: '更改',
+  changePlace: '更改地点',
+  undo: '撤销更改',
+  placeChosen: '选定地点',
+  placeUndone: '撤销上一次更改',
   reallyWithdraw: '撤回后不再办理。确定撤回吗？',
   show: '查看上报人电话',
   name: (name: string): string => `称呼：${name}`,
@@ -50,6 +57,13 @@ const zh = {
 }
 
 const en: typeof zh = {
+  place: 'Place',
+  foundIn: { title: 'From the title', address: 'From the address', text: 'From the text' },
+  change: 'Change',
+  changePlace: 'Change the place',
+  undo: 'Undo the change',
+  placeChosen: 'Place chosen',
+  placeUndone: 'The last change is undone',
   reallyWithdraw: 'Nobody will work on it any more. Withdraw it?',
   show: 'Show the reporter’s number',
   name: name => `Ask for: ${name}`,

@@ -4,6 +4,7 @@ import { describeDue } from '../../case/queue/due'
 import { liveCertainty } from '../../danger/state'
 import { caseTitle } from '../../district/caseTitle'
 import { categoryLabel, nameOfCode } from '../../district/names'
+import { placeLabel } from '../../district/placeLabel'
 import RegisterLink from '../../district/RegisterLink.vue'
 import { areaOfCase } from '../../incident/caseArea'
 import { hasRole } from '../../session/session'
@@ -13,7 +14,7 @@ import DangerLabel from '../../ui/danger/DangerLabel.vue'
 import Tag from '../../ui/Tag.vue'
 import type { TableFilters } from './address'
 import { hasEnded, mergeFilters } from './filterState'
-import Highlighted from './Highlighted.vue'
+import Highlighted from '../../ui/Highlighted.vue'
 import type { Selection } from './selection'
 import { caseTone } from './tone'
 import { t } from './words'
@@ -115,7 +116,7 @@ function subtitle({ number, confidential, counts }: TableRow): string {
           <td class="name">{{ nameOfCode(row.lead) }}</td>
           <td class="name">{{ categoryLabel(row) }}</td>
           <td class="name">
-            {{ areaOfCase(row) ?? nameOfCode(row.grid) }}
+            {{ areaOfCase(row) ?? placeLabel(row.grid) }}
             <small v-if="hasEnded(row.community)" class="soft">{{ t.ended(nameOfCode(row.community)) }}</small>
             <small class="soft">
               <RegisterLink :household="row.household" :building="row.building?.code">{{ row.address }}</RegisterLink>

@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent, ref } from 'vue'
 import type { MeetingView, ProblemSummary } from '../../api/types'
 import { categoryLabel, nameOfCode } from '../../district/names'
+import { placeLabel } from '../../district/placeLabel'
 import { account, hasRole, places } from '../../session/session'
 import type { StepValues } from '../../steps/schema'
 import { formatDateTime, formatFullDate } from '../../time/format'
@@ -115,7 +116,7 @@ function onDone() {
           <span v-else>{{ each.text }}</span>
           <span class="soft">
             {{
-              [nameOfCode(each.grid), categoryLabel(each, each.recorded_at), describeOwner(each)]
+              [placeLabel(each.grid), categoryLabel(each, each.recorded_at), describeOwner(each)]
                 .filter(Boolean)
                 .join(' · ')
             }}

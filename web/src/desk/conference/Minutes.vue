@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import type { AgendaItem, MeetingView } from '../../api/types'
 import { categoryLabel, nameOfCode } from '../../district/names'
+import { placeLabel } from '../../district/placeLabel'
 import PrintOut from '../../print/PrintOut.vue'
 import { hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
@@ -56,7 +57,7 @@ function decisionOn({ outcome, lead, due_on, text, is_private }: AgendaItem): st
             <td>{{ decisionOn(item) }}</td>
           </tr>
           <tr v-for="each in meeting.certified" :key="each.resolution_id">
-            <td>{{ nameOfCode(each.grid) }} · {{ categoryLabel(each, each.recorded_at) }}</td>
+            <td>{{ placeLabel(each.grid) }} · {{ categoryLabel(each, each.recorded_at) }}</td>
             <td>
               <p>{{ each.text }}</p>
               <p>{{ describeOwner(each) }}</p>

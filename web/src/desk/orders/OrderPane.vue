@@ -3,7 +3,7 @@ import { defineAsyncComponent, ref } from 'vue'
 import { refreshAll } from '../../api/query'
 import { allows } from '../../api/steps'
 import type { DepartmentOrder, OrderReceipt, Todo } from '../../api/types'
-import { nameOfCode } from '../../district/names'
+import { fullPlaceLabel } from '../../district/placeLabel'
 import { hasOwnWords } from '../../district/procedures/procedureOf'
 import { stateName } from '../../district/procedures/words'
 import { areaOfCase } from '../../incident/caseArea'
@@ -27,7 +27,7 @@ const step = ref('')
 const pane = ref<InstanceType<typeof CasePane>>()
 const placeOf = (order: DepartmentOrder) =>
   areaOfCase(order, Infinity) ??
-  [nameOfCode(order.community), nameOfCode(order.grid), order.case?.address].filter(Boolean).join(' ')
+  [fullPlaceLabel(order.grid), order.case?.address].filter(Boolean).join(' ')
 
 function describeCompletion(): string {
   const view = pane.value?.view

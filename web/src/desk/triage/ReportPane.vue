@@ -143,7 +143,7 @@ const choices = useChoices(() => view.value, classify)
       <template #above>
         <span class="soft">{{ report.number }}</span>
       </template>
-      <template #meta>{{ report.address || named(queue.names, report.grid) }}</template>
+      <template #meta>{{ report.address || named(queue.names, report.mention?.code ?? report.grid) }}</template>
       <template #rail><SimilarCases /></template>
       <template #bar>
         <ActionBar :label="t.choose"><DecisionButtons :choices="choices" /></ActionBar>

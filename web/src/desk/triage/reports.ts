@@ -91,7 +91,7 @@ function toTodo(report: TriageItem, listed: Todo | undefined): Todo {
     number,
     title: report.excerpt || (report.transcripts?.[0] ? t.byMachine(report.transcripts[0].text) : ''),
     community,
-    grid,
+    grid: report.mention?.code ?? grid,
     address,
     since: report.reported_at,
     due_at: ownDueAt,

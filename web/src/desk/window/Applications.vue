@@ -19,6 +19,7 @@ import TextField from '../../forms/TextField.vue'
 import { upload } from '../../outbox/delivery'
 import { consumePrefill } from '../../place/prefill'
 import { navigate } from '../../router/router'
+import { toPlaceItems } from '../../pickers/placeItems'
 import { account, isOffered, places } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
@@ -42,7 +43,7 @@ const form = useForm({
   tabOnly: true,
   initial: {
     applicant: { ...emptyPerson(), ...consumePrefill() },
-    grid: '',
+    grid: account.value?.community ?? '',
     item: '',
     received: [] as string[],
     text: '',
@@ -64,9 +65,7 @@ const ageWarning = computed(() => {
   return applicant && applicant.age < minimum ? t.tooYoung(applicant.age, minimum) : ''
 })
 const grids = computed(() =>
-  places.value
-    .filter(each => each.parent === account.value?.community && isOffered(each))
-    .map(each => ({ value: each.code, label: nameOf(each) })),
+  toPlaceItems({ within: account.value?.community }).map(({ key, name }) => ({ value: key, label: name })),
 )
 const errands = computed(
   () =>

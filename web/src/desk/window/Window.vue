@@ -9,6 +9,7 @@ import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
 import { selectableCategories } from '../../district/categories'
 import { usesPart } from '../../district/district'
+import { placeLabel } from '../../district/placeLabel'
 import { toCategoryItems } from '../../pickers/items'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
@@ -57,11 +58,14 @@ const CallResults = defineAsyncComponent(() => import('../calls/CallResults.vue'
 const PlaceSuggestions = defineAsyncComponent(() => import('../../place/PlaceSuggestions.vue'))
 const QuestionResults = defineAsyncComponent(() => import('../calls/QuestionResults.vue'))
 const SuggestedAnswers = defineAsyncComponent(() => import('./SuggestedAnswers.vue'))
+const CasePlaceFinder = defineAsyncComponent(() => import('../../place/CasePlaceFinder.vue'))
 const PaperActions = defineAsyncComponent(() => import('./PaperActions.vue'))
 
 // The service counter (一口受理): one form for every visit or call. The caller's phone number is never stored.
 
 const isClerk = hasRole('clerk')
+/** A clerk reports only within her community. */
+const ownCommunity = isClerk && !hasRole('hotline') ? account.value?.community : null
 const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter(), files: ['evidence'] })
 const { values, files } = form
 const homes = isClerk ? useQuery(() => '/round/homes', { skipRefreshAll: true }).data : null
@@ -97,15 +101,16 @@ const callersGrid = computed(() => {
   const residentsGrid = isOwnerCalling.value ? registeredOwner.value!.grid : null
   return home.value?.grid ?? residentsGrid ?? null
 })
+const chosenArea = computed(() => resolveGrid(values.place) ?? values.place.grid)
 /** The caller's home grid, used unless a place is selected or the text mentions another grid. */
 const fallbackGrid = computed(() => {
   const isElsewhere = mentionedPlaces.value.length > 0 && !mentionedGrids.value.includes(callersGrid.value)
-  return resolveGrid(values.place) || isElsewhere ? null : callersGrid.value
+  return chosenArea.value || isElsewhere ? null : callersGrid.value
 })
 /** The matter's grid: that of the selected place, else the caller's, else the only one that the text mentions. */
 const grid = computed(
   () =>
-    resolveGrid(values.place) ??
+    chosenArea.value ??
     fallbackGrid.value ??
     (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
 )
@@ -191,8 +196,7 @@ function findInputError(): string {
   if (lacksPerson) return t.needsWho
   const hasNameOnly = showsPhoneField.value && caller.value.name.trim() && !caller.value.phone.trim()
   if (hasNameOnly) return t.nameWithoutPhone
-  if (files.evidence.length && !isCase.value) return t.photosNeedCase
-  return isCase.value && !grid.value ? t.needsPlace : ''
+  return files.evidence.length && !isCase.value ? t.photosNeedCase : ''
 }
 
 function startNextMatter() {
@@ -211,8 +215,7 @@ async function submit() {
   if (isCase.value && !values.place.grid) await findMentionedPlaces()
   form.error = findInputError()
   if (form.error) {
-    const cause = form.error === t.needsPlace ? '#place' : '.form-error'
-    void nextTick(() => document.querySelector(cause)?.scrollIntoView({ block: 'center' }))
+    void nextTick(() => document.querySelector('.form-error')?.scrollIntoView({ block: 'center' }))
     return false
   }
   lastReceipt.value = await submitMatter(form, grid.value, getCallerId)
@@ -348,7 +351,11 @@ async function submit() {
             />
           </div>
           <div class="pair">
-            <PlaceField v-model="values.place">
+            <PlaceField v-model="values.place" :name="values.place.grid ? placeLabel(values.place.grid) : t.choosePlace">
+              <template #finder="{ choose }">
+                <CasePlaceFinder :within="ownCommunity" with-buildings @chosen="choose" />
+              </template>
+              <p v-if="!grid" class="soft">{{ ownCommunity ? t.placeIsCommunity : t.placeIsUnknown }}</p>
               <p v-if="fallbackGrid" class="home" aria-live="polite">
                 <strong>{{ callWords.homeUsed(nameOf(findPlace(fallbackGrid))) }}</strong>
                 {{ callWords.homeUsedHow }}

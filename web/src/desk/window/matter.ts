@@ -1,13 +1,13 @@
 import { shallowRef, watch } from 'vue'
 import type { CaseReceipt, Purpose, ReportCase } from '../../api/types'
 import { findCategoryServing } from '../../district/categories'
+import { placeLabel } from '../../district/placeLabel'
 import type { Form } from '../../forms/form'
 import { upload } from '../../outbox/delivery'
-import { toRequestFields, emptyPlace, findPlace } from '../../place/place'
+import { toRequestFields, emptyPlace } from '../../place/place'
 import { navigateWithPrefill } from '../../place/prefill'
 import { account, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
-import { nameOf } from '../../words/words'
 
 /** A matter is whatever one visitor or caller brings to the service counter. Not every matter becomes a case. */
 export const emptyMatter = () => ({
@@ -86,10 +86,10 @@ export async function submitMatter(
   const answer = settled && kind === 'question' ? matter.answer.trim() : ''
   const receipt: MatterReceipt = { at, kind, text, answer, where: '', isSecret: false }
   if (createsCase(matter)) {
-    const body = buildReport(matter, grid!, matter.anonymous ? null : await getCallerId(), at)
+    const body = buildReport(matter, grid, matter.anonymous ? null : await getCallerId(), at)
     const evidence = await Promise.all(form.files.evidence.map(file => upload(file, file.bytes)))
     receipt.case = await form.post('/cases', { ...body, ...(evidence.length > 0 && { evidence }) })
-    receipt.where = [nameOf(findPlace(grid)), body.address].filter(Boolean).join(' ')
+    receipt.where = [grid && placeLabel(grid), body.address].filter(Boolean).join(' ')
     receipt.isSecret = !!body.confidential
   } else if (kind === 'help' && !settled)
     await form.post('/volunteers/tasks', { place: household, about: text, on: localDay(HELP_IN_DAYS) })
@@ -106,11 +106,12 @@ export async function submitMatter(
   return receipt
 }
 
-function buildReport(matter: Matter, grid: string, caller: string | null, at: string): ReportCase {
+function buildReport(matter: Matter, grid: string | null, caller: string | null, at: string): ReportCase {
   return {
     ...(matter.kind === 'report' && matter.incident && { incident: matter.incident }),
     ...(matter.needsHelp && { needs_help: true }),
-    grid,
+    // The home of whoever takes the call says nothing about the place.
+    ...(grid ? { grid } : { elsewhere: true }),
     ...toRequestFields(matter.place),
     // Without a caller the report would be the clerk's own.
     ...(caller ? { caller } : { anonymous: true }),

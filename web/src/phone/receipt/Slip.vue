@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { CaseView } from '../../api/types'
 import { nameOfCode } from '../../district/names'
-import { findPlace } from '../../place/place'
+import { placeLabel } from '../../district/placeLabel'
 import type { Entry } from '../../storage/store'
 import { formatDateTime } from '../../time/format'
 import { nameOf, words } from '../../words/words'
@@ -24,7 +24,7 @@ const facts = computed(() => {
   const at = view?.reported_at ?? entry?.keptAt
   const all = [
     [words.number, view?.number ?? entry?.number],
-    [t.place, view && (view.address || nameOf(findPlace(view.grid)))],
+    [t.place, view && (view.address || placeLabel(view.grid))],
     [t.time, at && formatDateTime(at)],
     [t.state, view && !steps.value.length && words.states[view.state]],
   ]

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { splitAtMatches } from './highlight'
 
-/** A text in which the words of a search stand out. The words are in lower case. */
+/** A text in which some words stand out, such as those of a search. The words are in lower case. */
 defineProps<{ text: string; words: readonly string[] }>()
 </script>
 
