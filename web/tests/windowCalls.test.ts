@@ -68,10 +68,12 @@ test('somebody else at her number gets neither her account nor her home', async 
   expect(posted()).toContainEqual(['/people/callers/notes', { phone: PHONE, name: '李先生' }])
 })
 
-test('a call without a place asks for one', async () => {
-  const { page, says } = await takeCall()
-  await within(page).submit()
-  await says('请选择楼栋或网格。')
+test('a call without a place is taken, and gets no made-up one', async () => {
+  const { send, says } = await takeCall()
+  await says('记为地点不明')
+  const report = await send()
+  expect(report).toMatchObject({ elsewhere: true })
+  expect(report).not.toHaveProperty('grid')
 })
 
 test('a call without a number is reported openly, in the grid of its typed address', async () => {

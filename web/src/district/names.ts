@@ -11,20 +11,23 @@ import { t } from './words'
 export const UNCLASSIFIED = '-'
 
 export const communities = shallowRef<PlaceView[]>([])
+export const streetPlaces = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
 
 let isRequested = false
 
-/** Load the communities and departments, once unless forced. */
+/** Load the streets, communities and departments, once unless forced. */
 export async function readNames(force = false): Promise<void> {
   if (isRequested && !force) return
   isRequested = true
   try {
-    const [communityList, departmentList] = await Promise.all([
+    const [communityList, streetList, departmentList] = await Promise.all([
       api.get(url('/reference/places', { tier: 'community', ended: true })),
+      api.get(url('/reference/places', { tier: 'street', ended: true })),
       api.get('/reference/departments'),
     ])
     communities.value = communityList.items
+    streetPlaces.value = streetList.items
     departments.value = departmentList.items
   } catch (error) {
     isRequested = false

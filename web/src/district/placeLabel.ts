@@ -4,13 +4,13 @@ import type { PlaceView } from '../api/types'
 import { isOffered, places } from '../session/session'
 import { nameOf } from '../words/words'
 import { nameAt } from './history'
-import { communities, readNames, streets } from './names'
+import { communities, readNames, streetPlaces } from './names'
 import { t } from './words'
 
 export const UNKNOWN_PLACE = 'unknown'
 
 const placesByCode = computed(
-  () => new Map([...places.value, ...communities.value, ...streets.value].map(each => [each.code, each])),
+  () => new Map([...places.value, ...communities.value, ...streetPlaces.value].map(each => [each.code, each])),
 )
 const gridCounts = computed(() => {
   const counts = new Map<string | null, number>()
@@ -19,7 +19,7 @@ const gridCounts = computed(() => {
   return counts
 })
 
-export const districtCode = computed(() => (streets.value[0] ?? communities.value[0])?.parent ?? undefined)
+export const districtCode = computed(() => (streetPlaces.value[0] ?? communities.value[0])?.parent ?? undefined)
 
 /** Return a place and those above it, from its street down, without the district. */
 export function listPath(code: string | null | undefined): PlaceView[] {

@@ -1,4 +1,4 @@
-import { communities, streets } from '../district/names'
+import { communities, streetPlaces } from '../district/names'
 import { districtCode, isOnlyGrid, listPath, placeLabel, UNKNOWN_PLACE } from '../district/placeLabel'
 import { isOffered, places } from '../session/session'
 import type { FinderItem } from '../ui/finder/item'
@@ -30,14 +30,20 @@ function listLikely(found: string | undefined): FinderItem[] {
 
 /** Return a picker's entries for the place of a case: the likely ones, 全区 and 地点不明, and then the tree. */
 export function toPlaceItems({ found, within, withBuildings }: PlaceListing = {}): FinderItem[] {
-  const tree = [...streets.value, ...communities.value, ...places.value]
+  const tree = [...streetPlaces.value, ...communities.value, ...places.value]
     .filter(each => isOffered(each) && !isOnlyGrid(each) && (withBuildings || each.tier !== 'building'))
     .map(place => {
       const above = listPath(place.parent).filter(each => !isOnlyGrid(each))
       // A street stands first in its own group.
       const groups = place.tier === 'street' ? [place] : above
       const hint = place.tier === 'street' ? t.streetAlone : ''
-      return { key: place.code, name: nameOf(place), number: place.number, hint, path: groups.map(each => nameOf(each)) }
+      return {
+        key: place.code,
+        name: nameOf(place),
+        number: place.number,
+        hint,
+        path: groups.map(each => nameOf(each)),
+      }
     })
   const wide = [
     ...(districtCode.value ? [{ key: districtCode.value, hint: t.noSinglePlace }] : []),

@@ -3,6 +3,7 @@ import { Link, Printer } from '@lucide/vue'
 import { computed, defineAsyncComponent } from 'vue'
 import { copyText } from '../../lib/clipboard'
 import PrintButton from '../../print/PrintButton.vue'
+import Highlighted from '../../ui/Highlighted.vue'
 import Tag from '../../ui/Tag.vue'
 import type { Tone } from '../../ui/tone'
 import { useCase } from '../view/state'
@@ -16,7 +17,7 @@ const CaseProgressButton = defineAsyncComponent(() => import('../progress/CasePr
 const DONE_STATES = ['closed', 'archived', 'completed']
 const DROPPED_STATES = ['merged', 'refused', 'cancelled', 'returned', 'recalled']
 
-const { view, order, subject, caseId, stateLabel, isDanger, showToast } = useCase()
+const { view, order, subject, caseId, stateLabel, isDanger, placeWords, showToast } = useCase()
 const tone = computed((): Tone | undefined => {
   if (isDanger.value) return 'late'
   if (DROPPED_STATES.includes(subject.value.state)) return undefined
@@ -47,7 +48,7 @@ async function copyLink() {
       </button>
       <PrintButton class="plain square" :aria-label="t.print" :title="t.print"><Printer /></PrintButton>
     </div>
-    <h2>{{ heading }}</h2>
+    <h2><Highlighted :text="heading" :words="placeWords" /></h2>
   </header>
 </template>
 

@@ -2,6 +2,7 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { allows } from '../../api/steps'
 import { hasRole } from '../../session/session'
+import Highlighted from '../../ui/Highlighted.vue'
 import Additions from '../Additions.vue'
 import { listOpenReturns } from '../city/returns'
 import { isFromMergedReport } from '../pictures'
@@ -18,7 +19,7 @@ const ConfidentialNotice = defineAsyncComponent(() => import('../confidential/Co
 const KeptNotice = defineAsyncComponent(() => import('../confidential/KeptNotice.vue'))
 const Pictures = defineAsyncComponent(() => import('../Pictures.vue'))
 
-const { view, text, files, timelineLines, wording, isLead, isPhone, onStepDone } = useCase()
+const { view, text, placeWords, files, timelineLines, wording, isLead, isPhone, onStepDone } = useCase()
 /** At a desk the title, which is the text's first line, stands in the heading. */
 const body = computed(() =>
   view.value?.title && !isPhone ? text.value.slice(text.value.indexOf('\n') + 1) : text.value,
@@ -38,7 +39,7 @@ const ownFiles = computed(() =>
 </script>
 
 <template>
-  <p v-if="showsText" class="text">{{ body }}</p>
+  <p v-if="showsText" class="text"><Highlighted :text="body" :words="placeWords" /></p>
   <p v-if="view?.merged_count" class="soft">{{ t.alsoReported(view.merged_count) }}</p>
   <Additions v-slot="addition" :added="additions">
     <AddToAddressButton

@@ -26,8 +26,7 @@ const OrderSlip = defineAsyncComponent(() => import('./OrderSlip.vue'))
 const step = ref('')
 const pane = ref<InstanceType<typeof CasePane>>()
 const placeOf = (order: DepartmentOrder) =>
-  areaOfCase(order, Infinity) ??
-  [fullPlaceLabel(order.grid), order.case?.address].filter(Boolean).join(' ')
+  areaOfCase(order, Infinity) ?? [fullPlaceLabel(order.grid), order.case?.address].filter(Boolean).join(' ')
 
 function describeCompletion(): string {
   const view = pane.value?.view

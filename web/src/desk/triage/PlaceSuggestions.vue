@@ -28,7 +28,9 @@ const setsBuilding = (place: PlaceView) => place.tier === 'building' && !props.v
 const suggestedPlaces = computed(() =>
   mentionedPlaces.value.some(({ code }) => code === props.view.building?.code)
     ? []
-    : mentionedPlaces.value.filter(each => setsBuilding(each) || (!props.view.mention && gridOf(each) !== props.view.grid)),
+    : mentionedPlaces.value.filter(
+        each => setsBuilding(each) || (!props.view.mention && gridOf(each) !== props.view.grid),
+      ),
 )
 
 const move = (place: PlaceView) =>

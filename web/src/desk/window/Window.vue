@@ -109,10 +109,7 @@ const fallbackGrid = computed(() => {
 })
 /** The matter's grid: that of the selected place, else the caller's, else the only one that the text mentions. */
 const grid = computed(
-  () =>
-    chosenArea.value ??
-    fallbackGrid.value ??
-    (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
+  () => chosenArea.value ?? fallbackGrid.value ?? (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
 )
 const categoryOptions = computed(() => toCategoryItems(selectableCategories.value))
 
@@ -351,7 +348,10 @@ async function submit() {
             />
           </div>
           <div class="pair">
-            <PlaceField v-model="values.place" :name="values.place.grid ? placeLabel(values.place.grid) : t.choosePlace">
+            <PlaceField
+              v-model="values.place"
+              :name="values.place.grid ? placeLabel(values.place.grid) : t.choosePlace"
+            >
               <template #finder="{ choose }">
                 <CasePlaceFinder :within="ownCommunity" with-buildings @chosen="choose" />
               </template>

@@ -123,7 +123,8 @@ const en: typeof zh = {
   visit: 'A visit',
   choosePlace: 'Choose a place',
   placeIsUnknown: 'If they cannot say, choose none: the place is then unknown. Put their words under Exact place.',
-  placeIsCommunity: 'If they cannot say, choose none: the case is then in your community. Put their words under Exact place.',
+  placeIsCommunity:
+    'If they cannot say, choose none: the case is then in your community. Put their words under Exact place.',
   hearings: 'Hearings, and objections to votes, elections and assemblies',
   printForms: 'Print blank forms',
   printCards: 'Print service cards (doorway QR codes)',
