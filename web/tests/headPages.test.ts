@@ -28,6 +28,12 @@ const ANSWERS: Record<string, object> = {
     villages: [],
   },
   '/hot-places/cases': { items: [{ case_id: 'k', excerpt: '暖气不热', reported_at: '2012-07-01T08:00:00Z' }] },
+  '/recurring-problems/p': {
+    summary: { place: '南门', excerpt: '', case_ids: ['k'] },
+    cases: [{ case_id: 'k', excerpt: '积水', reported_at: '2012-07-01T08:00:00Z' }],
+    decisions: [],
+    at: '2012-07-02T08:00:00Z',
+  },
   '/recurring-problems': { items: [{ problem_id: 'p', place: '南门', excerpt: '', case_ids: [1, 2, 3], recent: 2 }] },
 }
 
@@ -62,8 +68,9 @@ test('a to-do opens the draft that corrects its period', async () => {
 
 test('the first recurring problem opens beside the list', async () => {
   vi.spyOn(wideScreen, 'matches', 'get').mockReturnValue(true)
-  const { paths } = show(Problems)
+  const { page, paths } = show(Problems)
   await waitFor(() => expect(paths()).toContain('/recurring-problems/p'))
+  await waitFor(() => expect(page.querySelector('a[href="/cases/k"]')).not.toBeNull())
 })
 
 test('a department is not blamed for an order that it cannot read yet', () => {

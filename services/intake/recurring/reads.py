@@ -19,8 +19,8 @@ from chassis.data.working_years import read_calendar
 from chassis.principal import Principal
 from chassis.refusal import Invalid, NotFound
 from contracts.intake.recurring_queries import ListRecurringProblems
+from contracts.intake.titles import build_headline
 from contracts.intake.views.recurring import ProblemSummary
-from contracts.limits import EXCERPT_CHARACTERS
 from contracts.procedures import UNRESTRICTED
 from contracts.registry.events import UNKNOWN_PLACE
 from services.intake.case.lifecycle.time_limits import compute_conference_due
@@ -30,7 +30,7 @@ from services.intake.recurring.problem import MIN_CASES, PERIOD
 from services.intake.recurring.repository import problems
 from services.visibility import get_visibility
 
-_EXCERPT_CHARACTERS = sa.bindparam("excerpt", type_=sa.Integer)
+_READS = sa.bindparam("reads", type_=sa.Boolean)
 _DISMISSED, _REFERRED = inline("dismissed"), inline("referred")
 
 
@@ -56,9 +56,7 @@ def _select_counted() -> sa.Subquery:
     c, count = found.c, sa.func.count()
     recent, previous = (sa.bindparam(name, type_=c.reported_at.type) for name in ("recent", "previous"))
     # The place is shown only if it stands in a text that the caller may read.
-    shows_place = sa.and_(
-        inline(0) < _EXCERPT_CHARACTERS, sa.func.bool_or(sa.func.strpos(c.text, member.place) > inline(0))
-    )
+    shows_place = sa.and_(_READS, sa.func.bool_or(sa.func.strpos(c.text, member.place) > inline(0)))
     newest_first = aggregate_order_by(member.case_id, c.reported_at.desc(), member.case_id)
     commonest_known_place = sa.func.mode().within_group(sa.func.nullif(c.grid, inline(UNKNOWN_PLACE)))
     local = sa.select(cases.c.case_id).where(equals_any(cases.c.community, "communities"))
@@ -91,7 +89,7 @@ def _select_summaries(condition: Condition, rank: Callable[[Any], Expression]) -
     found = sa.select(_COUNTED).where(condition).order_by(rank(_COUNTED.c).desc(), _COUNTED.c.problem_id)
     limit, offset = (sa.bindparam(name, type_=sa.BigInteger) for name in ("limit", "offset"))
     page = found.limit(limit).offset(offset).subquery("page")
-    excerpt = sa.select(sa.func.left(cases.c.text, _EXCERPT_CHARACTERS)).where(
+    excerpt = sa.select(sa.case((_READS, cases.c.text), else_=inline(""))).where(
         cases.c.case_id == page.c.case_ids[inline(1)]
     )
     decision = sa.func.jsonb_array_elements(problems.c.decisions).column_valued(
@@ -185,13 +183,15 @@ def _read_summaries(
         "previous": now - 2 * PERIOD,
         "fewest": MIN_CASES,
         "shortest": 0,
-        "excerpt": EXCERPT_CHARACTERS if principal.has(*UNRESTRICTED.rules.reads) else 0,
+        "reads": principal.has(*UNRESTRICTED.rules.reads),
     }
     found = fetch_values(connection, ProblemSummary, query, parameters | params)
     calendar = read_calendar(connection)
     return [
-        msgspec.structs.replace(each, due_at=compute_conference_due(each.referred_at, calendar).at)
-        if each.referred_at
-        else each
+        msgspec.structs.replace(
+            each,
+            excerpt=build_headline(each.excerpt),
+            due_at=compute_conference_due(each.referred_at, calendar).at if each.referred_at else None,
+        )
         for each in found
     ]

@@ -10,6 +10,7 @@ from chassis.refusal import Refusal
 from contracts.intake.commands.cases import ClassifyCase, MarkConfidential
 from contracts.intake.commands.recurring import DecideProblem, LinkProblemTopic, RejoinProblem, SplitProblem
 from contracts.intake.recurring_queries import GetRecurringProblem, ListRecurringProblems
+from contracts.intake.titles import add_title
 from contracts.todo_queries import ListIntakeTodos
 from contracts.vocabulary import Kind
 from services.intake.recurring import grouping_program, repository
@@ -231,3 +232,10 @@ def test_a_referred_problem_waits_at_the_conference_desk_with_a_due_time(intake,
     assert (at_desk(), shown(intake, problem).summary.due_at) == ((0, 0), None)
     do(intake, DecideProblem, problem, step="referred")
     assert at_desk() == (1, 0)
+
+
+def test_a_problem_is_found_by_its_titles_and_shows_one_to_those_who_read_reports(intake):
+    report(intake, add_title(SMOKE, "领导您好，请来看看"), times=3)
+    (problem,) = grouped(intake)
+    excerpts = [shown(intake, problem, by).summary.excerpt for by in (DISPATCHER, somebody("operator"))]
+    assert excerpts == [SMOKE, ""]
