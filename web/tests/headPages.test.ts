@@ -87,5 +87,5 @@ test('a hot place opens its cases of the period in the address', async () => {
   const { page, paths } = show(Recurring)
   await waitFor(() => expect(page.querySelector('a[href="/cases/k"]')?.textContent).toContain('暖气不热'))
   expect(page.querySelector('h2')!.textContent).toBe('白鹭花园')
-  expect(paths().at(-1)).toMatch(/^\/hot-places\/cases\?place=e2&since=[\d-]+-01&until=[\d-]+-01/)
+  expect(paths().pop()).toMatch(/^\/hot-places\/cases\?place=e2&since=[\d-]+-01&until=[\d-]+-01/)
 })
