@@ -7,14 +7,14 @@ import { toPlaceItems } from '../src/pickers/placeItems'
 import { places } from '../src/session/session'
 import { openAs } from './pages'
 import { caseView } from './panes'
-import { answerWith } from './server'
+import { answerWith, json } from './server'
 import { waitFor, waitUntil } from './waiting'
 
 const place = (tier: string, code: string, parent: string, name: string) =>
   ({ tier, code, parent, name_zh: name, name_en: name, valid_from: '2012-01-01', valid_to: null }) as PlaceView
 
 beforeEach(async () => {
-  answerWith({ '/reference/places': { items: [] }, '/reference/departments': { items: [] } })
+  answerWith({}, () => json({ items: [] }))
   await readNames()
   streetPlaces.value = [place('street', 's1', 'd', '青石镇'), place('street', 's2', 'd', '杏坪镇')]
   communities.value = [place('community', 'v1', 's1', '柳树湾村'), place('community', 'v2', 's2', '柳树湾村')]

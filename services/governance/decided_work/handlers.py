@@ -10,7 +10,15 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.processing.events import EventRoute, on
 from contracts.governance.commands.assemblies import Action
 from contracts.governance.commands.conference import CertifyResolution
-from contracts.intake.events import CaseEscalated, CaseEvent, CaseMoved, CaseReported, CaseSettled
+from contracts.intake.events import (
+    CaseClassified,
+    CaseEscalated,
+    CaseEvent,
+    CaseMoved,
+    CasePlaceCorrected,
+    CaseReported,
+    CaseSettled,
+)
 from services.governance.decided_work.repository import ReportedCase, ReportedCases, WorkItems
 from services.governance.decided_work.work import (
     ENDINGS,
@@ -84,7 +92,7 @@ def record_reported_case(event: CaseReported | CaseSettled, uow: UnitOfWork) -> 
         track_case(event, uow)
 
 
-def move_case(event: CaseMoved, uow: UnitOfWork) -> None:
+def move_case(event: CaseMoved | CasePlaceCorrected, uow: UnitOfWork) -> None:
     """Move a recorded case and its work item, if any, to their new community."""
     uow.store(ReportedCases).put(
         event.case_id, ReportedCase(event.case_id, event.community, event.reporter_id)
@@ -94,12 +102,22 @@ def move_case(event: CaseMoved, uow: UnitOfWork) -> None:
         uow.store(WorkItems).put(event.case_id, replace(item, community=event.community, grid=event.grid))
 
 
+def track_classified_case(event: CaseClassified, uow: UnitOfWork) -> None:
+    """Follow a classification, which may have given the case its place."""
+    known = uow.store(ReportedCases).get(event.case_id)
+    if known is not None and known.community != event.community:
+        uow.store(ReportedCases).put(event.case_id, replace(known, community=event.community))
+    track_case(event, uow)
+
+
 _OF_CASE = (WorkItems, attrgetter("case_id"))
-_HANDLED_ELSEWHERE = (CaseReported, CaseEscalated, *ENDINGS)
+_HANDLED_ELSEWHERE = (CaseReported, CaseClassified, CaseEscalated, *ENDINGS)
 
 EVENTS: tuple[EventRoute, ...] = (
     on(CaseReported, record_reported_case, loads=(_OF_CASE,)),
     on(CaseSettled, record_reported_case),
+    on(CaseClassified, track_classified_case, loads=(_OF_CASE, (ReportedCases, attrgetter("case_id")))),
     on(CaseMoved, move_case, loads=(_OF_CASE,)),
+    on(CasePlaceCorrected, move_case, loads=(_OF_CASE,)),
     *(on(event, track_case, loads=(_OF_CASE,)) for event in STATE_AFTER if event not in _HANDLED_ELSEWHERE),
 )

@@ -2,6 +2,7 @@ from datetime import UTC, datetime
 from typing import Any
 from uuid import UUID
 
+import msgspec
 import pytest
 import sqlalchemy as sa
 
@@ -16,8 +17,9 @@ from contracts.governance.commands.topics import (
     WithdrawTopic,
 )
 from contracts.governance.queries import GetTopic, ListTopics, ListTopicsOfCommunity
-from contracts.intake.events import CaseReported
+from contracts.intake.events import CaseClassified, CasePlaceCorrected, CaseReported
 from contracts.procedures import UNRESTRICTED
+from contracts.registry.events import UNKNOWN_PLACE
 from services.governance.topic import queries
 from services.governance.topic.errors import UnknownTopic
 from tests.integration.governance.asking import ask, tell
@@ -154,6 +156,17 @@ def test_a_resident_promotes_a_case_of_their_own_and_the_committee_one_of_its_co
     if case is not None:
         tell(database, case, sequence=1)
     assert ask(database, raising(case_id=an_id("case")), principal).get("code") == code
+
+
+@pytest.mark.parametrize("kind", [CaseClassified, CasePlaceCorrected])
+def test_a_case_that_got_its_place_later_becomes_a_topic_there(
+    database: Database, kind: type[CaseClassified | CasePlaceCorrected]
+) -> None:
+    tell(database, reported(UNKNOWN_PLACE), sequence=1)
+    fields = msgspec.to_builtins(reported()) | {"lead": "CGJ", "co_handlers": [], "by": "dispatcher"}
+    fields |= {"category": "0202", "kind": "C", "urgency": "N"}
+    tell(database, msgspec.convert(fields, kind), sequence=2)
+    assert ask(database, raising(case_id=an_id("case")), COMMITTEE).get("code") is None
 
 
 def test_a_topics_id_is_used_once(database: Database) -> None:

@@ -20,12 +20,11 @@ import { upload } from '../../outbox/delivery'
 import { consumePrefill } from '../../place/prefill'
 import { navigate } from '../../router/router'
 import { toPlaceItems } from '../../pickers/placeItems'
-import { account, isOffered, places } from '../../session/session'
+import { account } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import Listing from '../../ui/Listing.vue'
-import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 
 // Takes an application (一口受理). The open ones stand beside the form, for people who come back with a paper.
