@@ -81,5 +81,5 @@ Search = Annotated[
 Street = Annotated[
     str,
     limited(minLength=1, maxLength=120),
-    described("The name of a street office: only the communities that belong to it today."),
+    described("The code or name of a street: only what lies in it today."),
 ]

@@ -38,9 +38,19 @@ REASONS = {
         "还没有编码为 {code} 的地点；要新增，请填写层级，如“网格”",
     ),
     "community_missing": Text("names no community", "没有填写社区，请填上这个网格所属的社区，如“东风社区”"),
-    "two_streets": Text(
-        "puts {name} under {street}, but row {first} under {other}; give two communities different names",
-        "“{name}”在这里属于{street}，在第{first}行却属于{other}；请改成同一个街道，如是两个社区，请用不同的名称",
+    "moved_or_namesake": Text(
+        "puts {name} under {street}, but it lies in {other}; move it on its own page first, "
+        "or list both if they are two",
+        "“{name}”现在属于{other}，这里却写在{street}；如是划转，请先在基础数据页改它的所属街道（镇）；"
+        "如是同名的两个，请把两个都列上",
+    ),
+    "street_needed": Text(
+        "names {name}, which {streets} each have; add a column 镇（街道）",
+        "{streets}都有“{name}”，请加一列“镇（街道）”写明是哪一个",
+    ),
+    "other_districts": Text(
+        "lists {names}, but not {district}; keep only this district's rows",
+        "列的是{names}，其中没有{district}；请只保留本区的行",
     ),
     "several_named": Text(
         "names {name}, which several places are called; rename one of them first",
@@ -79,7 +89,10 @@ REASONS = {
         "has residents or property on record; the community corrects their homes first",
         "还登记着居民或房屋产权，不能删除；请社区先在这些居民的页面更正住址",
     ),
-    "street_of_community": Text("is no community, so it has no street office", "不是社区，不能填所属街道"),
+    "has_communities": Text(
+        "has communities; move them to another street or to the district first",
+        "下面还有社区（村），不能删除；请先把它们改到别的街道（镇），或改为区直管",
+    ),
     # Categories
     "no_code_left": Text("needs a code, and all 99 are in use", "这一级已有99个类别，请放到另一个大类下"),
     "task_missing": Text(
@@ -285,8 +298,8 @@ REASONS = {
         "is no community or grid on record", "不是已登记的社区或网格，请核对名称，或先导入这个地点"
     ),
     "several_places": Text(
-        "is the name of several places; name its community too",
-        "有几个地点都叫这个名称，请加上“社区名称”属性",
+        "is the name of several places; name its street or community too",
+        "有几个地点都叫这个名称，请加上“街道名称”或“社区名称”属性",
     ),
     "no_area": Text("has an outline without an area", "边界没有围成一块面，请导出面图层，而不是点或线"),
     # Positions

@@ -317,6 +317,10 @@ REASONS = {
     "building_missing": Text(
         "names no building; write it as 幸福小区3号楼2单元101", "缺少楼号，请写成“幸福小区3号楼2单元101”"
     ),
+    "street_needed": Text(
+        "is the name of several communities; write the street or town before it",
+        "有几个社区（村）都叫这个名称，请在前面写上街道或乡镇，如“北山镇王家村”",
+    ),
     "community_needed": Text(
         "is needed to tell where this home is; add it in a column 社区",
         "无法从住址判断，请在“社区”一列中写明",

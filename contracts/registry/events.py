@@ -36,7 +36,7 @@ class Tier(StrEnum):
 class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
     """A place was added or changed; it exists from `valid_from` up to, not including, `valid_to`.
 
-    `street` is the name of the street office to which a community belongs, if it does. `number` is the
+    A community's `parent` is a street, or the district if that governs it directly. `number` is the
     district's own code for the place.
     """
 
@@ -49,7 +49,6 @@ class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
     fictional: bool
     valid_from: date
     valid_to: date | None = None
-    street: str | msgspec.UnsetType = msgspec.UNSET
     number: str | msgspec.UnsetType = msgspec.UNSET
 
 

@@ -34,5 +34,5 @@ class Remit(msgspec.Struct, frozen=True, kw_only=True):
 
     kind: RemitKind
     supervisor: Annotated[Code, described("The bureau that gets its late and returned orders.")]
-    places: Annotated[tuple[Code, ...], described("Communities, grids or buildings.")]
+    places: Annotated[tuple[Code, ...], described("Streets, communities, grids or buildings.")]
     categories: tuple[Code, ...]

@@ -38,15 +38,14 @@ def list_old_places(today: list[Place]) -> list[Place]:
     old = [
         Place(
             code=code,
-            tier=Tier.COMMUNITY,
-            parent=district,
+            tier=Tier.STREET if code == OFFICE else Tier.COMMUNITY,
+            parent=district if code == OFFICE else OFFICE,
             name_zh=zh,
             name_en=en,
             fictional=code != OFFICE,
             valid_from=SINCE,
-            street_office=code == OFFICE,
         )
-        for code, zh, en in (*units, (OFFICE, "桥头街道办事处", "Qiaotou street office"))
+        for code, zh, en in ((OFFICE, "桥头街道办事处", "Qiaotou street office"), *units)
     ]
     parents = _map_grids_to_old_communities(today)
     kept = (each for each in today if each.code not in NEW)

@@ -65,7 +65,6 @@ PUBLIC_NAMES = {
     *((f"intake.case.{each}.v1", "danger_kind") for each in ("reported", "reporter_answered", "text_added")),
     ("registry.place.defined.v1", "name_zh"),
     ("registry.place.defined.v1", "name_en"),
-    ("registry.place.defined.v1", "street"),
     ("registry.department.defined.v1", "name_zh"),
     ("registry.department.defined.v1", "name_en"),
     ("registry.department.defined.v1", "former"),

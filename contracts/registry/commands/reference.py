@@ -40,10 +40,11 @@ _Number = Annotated[str, limited(maxLength=32), described("The district's own nu
 
 
 class DefinePlace(RegistryCommand[ReferenceChange]):
-    """Add, change or close a community, a grid or a building.
+    """Add, change or close a street, a community, a grid or a building.
 
-    Tier and parent never change, except that a building can move to another grid. Without `code`, a community
-    or a grid is added under the next free code; a community needs no `parent`.
+    The tier never changes. A community can move to another street or to the district, and a building to
+    another grid. Without `code`, a street, a community or a grid is added under the next free code. Streets
+    and directly governed communities need no `parent`.
     """
 
     method: ClassVar[str] = "define_place"
@@ -60,18 +61,14 @@ class DefinePlace(RegistryCommand[ReferenceChange]):
     ) = None
     point: Annotated[Point, described("A building, or the middle of a grid.")] | None = None
     closed: _Closed | None = None
-    street: (
-        Annotated[str, limited(maxLength=60), described("A community's street office; empty for none.")]
-        | UnsetType
-    ) = UNSET
     number: _Number | UnsetType = UNSET
 
 
 class RemovePlace(RegistryCommand[ReferenceChanges]):
-    """End a grid, a community with its grids, or a building with its homes, with immediate effect.
+    """End a street, a grid, a community with its grids, or a building with its homes, with immediate effect.
 
-    A grid or a community must have no buildings. A building must have no residents, and no property on
-    record.
+    A street must have no communities, and a grid or a community no buildings. A building must have no
+    residents, and no property on record.
     """
 
     method: ClassVar[str] = "remove_place"

@@ -49,7 +49,11 @@ class HandoverKind(StrEnum):
 
 
 class Founding(msgspec.Struct, frozen=True, kw_only=True):
-    """Creates a community, street office or grid. Using the code of an ended place restores that place."""
+    """Creates a community, a grid or, with `street_office`, a street.
+
+    Using the code of an ended place restores that place. A new community lies in the street from which it
+    takes most grids, unless that street ends.
+    """
 
     code: Code
     name_zh: _Name
@@ -59,7 +63,7 @@ class Founding(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Moving(msgspec.Struct, frozen=True, kw_only=True):
-    """Moves a grid to another community, or a building to another grid."""
+    """Moves a community to a street or the district, a grid to a community, or a building to a grid."""
 
     place: Code
     to: Code

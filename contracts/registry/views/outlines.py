@@ -96,6 +96,8 @@ class OutlinedPlace(msgspec.Struct, frozen=True, kw_only=True):
     parent: str | None
     name_zh: str
     name_en: str
+    # Its street, if it has a namesake.
+    qualifier: str = ""
 
 
 class OutlinePreview(msgspec.Struct, frozen=True, kw_only=True):

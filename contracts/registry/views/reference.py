@@ -31,10 +31,10 @@ class EarlierName(msgspec.Struct, frozen=True, kw_only=True):
 class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
     """A place in the tree. Buildings and the centres of grids have a position (WGS-84).
 
-    `street_office` marks a street office, which has the tier of a community but no grids. For a place that
-    has ended, `successors` lists the places that took over its grids or buildings, the main heir first.
-    `street` is the name of the street office to which a community belongs, if it does. `number` is the
-    district's own code for the place.
+    For a place that has ended, `successors` lists the places that took over its parts, the main heir first.
+    A community's `parent` is a street or the district; `street` is then that street's name. `qualifier` is
+    the same name, on a community that has a namesake and on its grids: show it before their names. `number`
+    is the district's own code for the place.
     """
 
     code: str
@@ -48,9 +48,9 @@ class PlaceView(msgspec.Struct, frozen=True, kw_only=True):
     longitude_deg: float | None = None
     latitude_deg: float | None = None
     earlier_names: tuple[EarlierName, ...] = ()
-    street_office: bool = False
     successors: tuple[str, ...] = ()
     street: str | UnsetType = UNSET
+    qualifier: str | UnsetType = UNSET
     number: str | UnsetType = UNSET
 
 
@@ -291,7 +291,10 @@ class DepartmentUses(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlacePath(msgspec.Struct, frozen=True, kw_only=True):
-    """A place with its full name and its grid. `within` has its own code and those of all places above it."""
+    """A place with its full name and its grid.
+
+    `within` has its own code and those of the places above it, but no street's: its office has no say there.
+    """
 
     code: str
     tier: str

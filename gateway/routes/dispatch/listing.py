@@ -17,10 +17,12 @@ _list = make_query_view(ListOrders, lists.enrich_orders)
 def answer_with_orders(query: dict[str, Any]) -> Response:
     """Return a page of orders.
 
-    A filter by street office is sent as that office's communities, because dispatch does not know street
-    offices.
+    A filter by street is sent as the street and its communities, because dispatch does not know the tree.
     """
     if (street := query.pop("street", None)) is not None:
-        communities = send_query(ListPlaces(tier=Tier.COMMUNITY, ended=True))
-        query["communities"] = tuple(each.code for each in communities if each.street == street)
+        streets, communities = (
+            send_query(ListPlaces(tier=tier, ended=True)) for tier in (Tier.STREET, Tier.COMMUNITY)
+        )
+        named = [each.code for each in streets if street in (each.code, each.name_zh)]
+        query["communities"] = (*named, *(each.code for each in communities if each.parent in named))
     return _list(query)

@@ -30,10 +30,10 @@ def store_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
 
 
 def store_place(event: PlaceDefined, uow: UnitOfWork) -> None:
-    """Store the district, a community or a grid. Decisions refer to no other places."""
+    """Store the district, a community or a grid. A street's office keeps books as a community does."""
     if event.tier is Tier.DISTRICT:
         uow.store(Districts).put(event.code, District(event.code, event.valid_from, event.valid_to))
-    if event.tier is Tier.COMMUNITY:
+    if event.tier in {Tier.STREET, Tier.COMMUNITY}:
         uow.store(Communities).put(event.code, Community(event.code))
     if event.tier is Tier.GRID:
         uow.store(Grids).put(event.code, Grid(event.code, event.valid_from, event.valid_to, event.parent))

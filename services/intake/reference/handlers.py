@@ -15,6 +15,7 @@ from contracts.registry.events import (
     LocalStaffChanged,
     PlaceDefined,
     ReorganisationInForce,
+    Tier,
     WorkingHoursDefined,
 )
 from services.intake.reference.changes import GridChange
@@ -39,7 +40,7 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
         parent=event.parent,
         valid_from=event.valid_from,
         valid_to=event.valid_to,
-        street=event.street or None,
+        street_name=event.name_zh if event.tier is Tier.STREET else None,
         number=event.number or None,
         has_moved=earlier is not None and (earlier.has_moved or earlier.parent != event.parent),
     )

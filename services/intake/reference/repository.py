@@ -37,7 +37,7 @@ places = sa.Table(
     sa.Column("parent", sa.Text),
     sa.Column("valid_from", sa.Date, nullable=False),
     sa.Column("valid_to", sa.Date),
-    sa.Column("street", sa.Text),
+    sa.Column("street_name", sa.Text),
     sa.Column("number", sa.Text),
     sa.Column("has_moved", sa.Boolean, nullable=False, server_default=sa.false()),
 )
@@ -92,7 +92,7 @@ grid_change = sa.Table(
 _PLACES = (
     "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, "
     "CASE WHEN street.code IS NULL THEN above.parent ELSE street.parent END, "
-    "place.street, place.number, place.has_moved, own.sealed_names, parents.sealed_names "
+    "place.street_name, place.number, place.has_moved, own.sealed_names, parents.sealed_names "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
     "LEFT JOIN places AS street ON street.code = above.parent AND street.tier = 'street' "
     "LEFT JOIN local_staff AS own ON own.code = place.code "

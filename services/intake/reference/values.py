@@ -41,7 +41,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     """A node in the district's tree of places.
 
     `above` is its grandparent, if known, passing over a street: for a grid, it is the district.
-    `staff` are the names of its own staff and of its parent's.
+    `staff` are the names of its own staff and of its parent's. Only a street has a `street_name`, its own.
     """
 
     code: str
@@ -50,7 +50,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     valid_from: date
     valid_to: date | None
     above: str | None = None
-    street: str | None = None
+    street_name: str | None = None
     number: str | None = None
     has_moved: bool = False
     staff: tuple[str, ...] = ()

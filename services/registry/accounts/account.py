@@ -19,7 +19,7 @@ from services.refusals import UnknownDepartment, UnknownGrid
 from services.registry.accounts.errors import InvalidPlace, InvalidRoles
 from services.registry.accounts.password_strength import is_trivial
 from services.registry.places.organisation.department import Department
-from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.place import UNITS, Place
 from services.wording import is_printable_line
 
 MIN_PASSWORD_LENGTH, MAX_PASSWORD_LENGTH = 12, 128
@@ -200,10 +200,12 @@ def _check_place_fields(held: _RolesAtPlace) -> None:
 
 
 def _check_place_exists(held: _RolesAtPlace, posting: Posting) -> None:
-    if held.community is not None and not _exists_in_tier(posting.community, Tier.COMMUNITY, posting.day):
+    # A street office's own staff are appointed to its street.
+    tiers = (Tier.COMMUNITY,) if Role.RESIDENT in held.roles else UNITS
+    if held.community is not None and not _exists_in_tier(posting.community, tiers, posting.day):
         raise InvalidPlace("there is no such community", field=COMMUNITY)
     if held.grid is not None:
-        if posting.grid is None or not _exists_in_tier(posting.grid, Tier.GRID, posting.day):
+        if posting.grid is None or not _exists_in_tier(posting.grid, (Tier.GRID,), posting.day):
             raise UnknownGrid(grid=held.grid)
         if posting.grid.parent != held.community:
             raise InvalidPlace("this grid is not in this community", field=GRID)
@@ -211,9 +213,9 @@ def _check_place_exists(held: _RolesAtPlace, posting: Posting) -> None:
         raise UnknownDepartment(department=held.department)
 
 
-def _exists_in_tier(place: Place | None, tier: Tier, day: date) -> bool:
-    """Return whether a place has this tier and exists on `day`."""
-    return place is not None and place.tier is tier and place.exists_on(day)
+def _exists_in_tier(place: Place | None, tiers: tuple[Tier, ...], day: date) -> bool:
+    """Return whether a place has one of these tiers and exists on `day`."""
+    return place is not None and place.tier in tiers and place.exists_on(day)
 
 
 def find_unit(account: Account, day: date) -> str | None:

@@ -32,6 +32,7 @@ from services.registry import metrics
 from services.registry.lists.approvals import drop_service, filter_by_approval, find_approved
 from services.registry.lists.counts import count_people
 from services.registry.lists.rows import read_rows
+from services.registry.places.organisation.repository import list_places_on
 from services.registry.residents.people.authority import may_view, require_served_community
 from services.registry.residents.people.facts import FACTS
 from services.registry.residents.people.selection import SelectedPerson, has_facts, select_people
@@ -184,7 +185,7 @@ def _select_own_residents(
 def _select_community(
     connection: Connection, principal: Principal, wanted: PeopleFilter, *, today: date
 ) -> list[SelectedPerson]:
-    """Return all residents of a community, for a caller who may not read residents' personal facts.
+    """Return all residents of a community or a street, for a caller who may not read their facts.
 
     Any narrower filter is refused, because its count could identify a person.
     """
@@ -193,9 +194,14 @@ def _select_community(
     place = connection.execute(_PLACE, {"place": wanted.place, "today": today}).one_or_none()
     if place is None:
         raise NotFound
-    if wanted != PeopleFilter(place=place.community):
+    is_street = place.tier == Tier.STREET
+    if wanted != PeopleFilter(place=wanted.place if is_street else place.community):
         raise Forbidden("you can count whole communities; ask the service centre for other numbers")
-    return select_people(connection, wanted, within=[place.community], today=today)
+    within = [place.community]
+    if is_street:
+        found = list_places_on(connection, today, parent=wanted.place, tier=Tier.COMMUNITY, ended=False)
+        within = [each.code for each in found]
+    return select_people(connection, wanted, within=within, today=today)
 
 
 def _list_disclosed_fields(wanted: PeopleFilter, columns: Sequence[ListColumn]) -> list[str]:

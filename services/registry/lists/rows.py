@@ -26,11 +26,11 @@ FROM person JOIN residence USING (person_id) WHERE person_id = ANY(:ids) AND val
 """)
 _PLACES = sa.text("""
 WITH RECURSIVE above AS (
-    SELECT code, parent, tier, street, name_zh, name_en FROM place WHERE code = ANY(:households)
-    UNION SELECT p.code, p.parent, p.tier, p.street, p.name_zh, p.name_en
+    SELECT code, parent, tier, name_zh, name_en FROM place WHERE code = ANY(:households)
+    UNION SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en
     FROM place p JOIN above a ON p.code = a.parent
 )
-SELECT code, parent, tier, street, CASE WHEN :in_chinese THEN name_zh ELSE name_en END AS name FROM above
+SELECT code, parent, tier, CASE WHEN :in_chinese THEN name_zh ELSE name_en END AS name FROM above
 """)
 _WAITING = "WHERE settled_at IS NULL AND building IN (SELECT code FROM place WHERE parent = ANY(%(grids)s))"
 _NUMBER = re.compile(r"[0-9]+")
@@ -96,7 +96,6 @@ def _load_addresses(
         code, names = household, {"building": "", "doorway": "", "street": ""}
         while code in places:
             names[places[code].tier] = places[code].name
-            names["street"] = places[code].street or names["street"]
             code = places[code].parent
         homes[household] = names | {
             "door": names["household"].removeprefix(names["doorway"]).lstrip(", "),

@@ -82,7 +82,7 @@ def _load_path(connection: Connection, code: str) -> PlacePath | None:
         name_zh=_format_full_name(by_tier) or own.name_zh,
         name_en=own.name_en,
         grid=by_tier[Tier.GRID].code if Tier.GRID in by_tier else None,
-        within=tuple(sorted(each.code for each in places)),
+        within=tuple(sorted(each.code for each in places if each is own or each.tier is not Tier.STREET)),
     )
 
 

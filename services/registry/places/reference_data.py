@@ -123,7 +123,6 @@ def parse_place(row: Row) -> Place:
         longitude_deg=_parse_degrees(row["longitude_deg"]),
         latitude_deg=_parse_degrees(row["latitude_deg"]),
         number=row.get("number", "").strip() or None,
-        street=(row.get("street") or None) if row["tier"] == Tier.COMMUNITY else None,
     )
 
 

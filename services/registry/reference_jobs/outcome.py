@@ -39,10 +39,11 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
         if (place := places.get(change.code)) and place.number:
             community = place.parent if place.tier is Tier.GRID else place.code
             numbers.setdefault(community or "", {})[place.name_zh] = place.number
+    streets = {code: each.name_zh for code, each in places.items() if each.tier is Tier.STREET}
     communities = tuple(
         CommunityAdditions(
             name_zh=places[code].name_zh,
-            street=places[code].street,
+            street=streets.get(places[code].parent or ""),
             is_new=code in new,
             grids=tuple(names),
             numbers=numbers.get(code, UNSET),

@@ -31,7 +31,7 @@ from services.registry.care.community.listing import is_in_use
 from services.registry.care.party import repository as party
 from services.registry.committees.reads import Incumbents, list_supervisory_committees
 from services.registry.committees.repository import list_committees
-from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.place import UNITS, Place
 from services.registry.reorganisation import repository as reorganisations
 from services.registry.reorganisation.lifecycle import WAITING
 from services.registry.reorganisation.tree import find_community, group_grids
@@ -71,7 +71,7 @@ class _District:
         return ChartUnit(
             code=code,
             name=place.name,
-            street_office=place.street_office,
+            street_office=place.tier is Tier.STREET,
             secretary=next(
                 (each.display_name for each in staff if each.account_id in self._secretaries), None
             ),
@@ -120,13 +120,18 @@ class _District:
 
 
 def get_chart(database: Database, _query: GetChart) -> Chart:
-    """Return today's chart of communities and street offices."""
+    """Return today's chart: the directly governed communities, then each street before its communities."""
     with database.snapshot() as connection:
         district = _District(connection)
     places = [each for _, each in sorted(district.tree.items())]
+    streets = {each.code for each in places if each.tier is Tier.STREET}
+    units = sorted(
+        (each for each in places if each.tier in UNITS),
+        key=lambda each: (min(streets & {each.code, each.parent}, default=""), each.code not in streets),
+    )
     return Chart(
         district=next((each.name for each in places if each.tier is Tier.DISTRICT), Name(zh="", en="")),
-        items=tuple(district.build_unit_view(each) for each in places if each.tier is Tier.COMMUNITY),
+        items=tuple(district.build_unit_view(each) for each in units),
     )
 
 

@@ -21,7 +21,7 @@ from contracts.registry.views.organisation import (
 )
 from services.registry.accounts.account import Account, find_unit
 from services.registry.care.community.listing import StoredListing, is_in_use
-from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.place import UNITS, Place
 from services.registry.reorganisation.errors import InvalidPlan
 from services.registry.reorganisation.staff import check_moves, reassign
 from services.registry.reorganisation.tree import TreeChange, find_community, group_grids
@@ -84,7 +84,7 @@ class Outcome:
     def list_new_communities(self) -> list[str]:
         """Return the codes of the new communities, which must hold elections."""
         founded = self.tree.list_founded()
-        return [each.code for each in founded if each.tier is Tier.COMMUNITY and not each.street_office]
+        return [each.code for each in founded if each.tier is Tier.COMMUNITY]
 
     def list_new_secretaries(self) -> dict[str, UUID]:
         """Return the new Party secretary of each community that gets one."""
@@ -149,7 +149,7 @@ class Outcome:
         return ReorganisationInForce(
             reorganisation_id=reorganisation_id,
             on=tree.on,
-            founded=tuple(each.code for each in tree.list_founded() if each.tier is Tier.COMMUNITY),
+            founded=tuple(each.code for each in tree.list_founded() if each.tier in UNITS),
             ended=tuple(
                 Succession(community=code, heir=heir)
                 for code, heir in tree.heirs.items()
@@ -186,7 +186,7 @@ class Outcome:
     def _iter_place_moves(self) -> Iterator[PlaceMove]:
         for code, each in sorted(self.tree.changed.items()):
             before, after = (tree[code].parent if code in tree else None for tree in self.tree.both)
-            if each.tier is not Tier.COMMUNITY:
+            if each.tier not in UNITS:
                 yield PlaceMove(code=code, name=each.name, before=before, after=after)
 
     def _build_unit_change(self, code: str) -> UnitChange:
@@ -195,7 +195,7 @@ class Outcome:
         return UnitChange(
             code=code,
             name=place.name,
-            street_office=place.street_office,
+            street_office=place.tier is Tier.STREET,
             before=self._measure_unit(code, tree.before, district.staff, district.listings),
             after=self._measure_unit(code, tree.after, self.staff, self.listings),
             successors=place.successors,

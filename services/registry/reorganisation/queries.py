@@ -111,7 +111,7 @@ def get_reorganised(database: Database, _query: asks.GetReorganised) -> views.Re
     """
     with database.reading() as connection:
         count = repository.count_in_force(connection) + committees.get_revision(connection)
-        clause = "WHERE tier = 'community' AND successors <> '[]' ORDER BY code"
+        clause = "WHERE tier IN ('street', 'community') AND successors <> '[]' ORDER BY code"
         ended = PlaceStore.read(connection, clause, {}) if count else []
     heirs = {each.value.code: each.value.successors[0] for each in ended}
     inherited = defaultdict[str, tuple[str, ...]](tuple)

@@ -17,21 +17,29 @@ def redraw_remits(departments: Iterable[Department], tree: TreeChange) -> Iterat
     """Yield the local departments with their remits rewritten to cover the same buildings as before.
 
     Simply using a place's heir would be wrong: the heir may be larger than the place, and a property company
-    would then get the reports of another estate.
+    would then get the reports of another estate. A street that goes on stays in a remit, whatever it gains
+    or loses.
     """
     had, has = map(_group_buildings, tree.both)
     for each in departments:
         if each.remit is None:
             continue
-        own = {building for code in each.remit.places for building in had[code]}
-        places = {code for code in each.remit.places if code in tree.after and has[code] <= own}
-        for code in each.remit.places:
+        streets = {code for code in each.remit.places if _is_street(code, tree)}
+        named = set(each.remit.places) - streets
+        named |= {code for code, place in tree.before.items() if place.parent in streets - tree.after.keys()}
+        own = {building for code in named for building in had[code]}
+        places = {code for code in named | streets if code in tree.after and has[code] <= own}
+        for code in named:
             for building in had[code]:
                 # No wider than before, since the narrowest remit wins.
                 path = _get_path(building, tree.after)[_WIDEST_FIRST.index(tree.before[code].tier) :]
                 places.add(next(place for place in path if has[place] <= own))
         if places != set(each.remit.places):
             yield replace(each, remit=replace(each.remit, places=tuple(sorted(places))))
+
+
+def _is_street(code: str, tree: TreeChange) -> bool:
+    return code in tree.before and tree.before[code].tier is Tier.STREET
 
 
 def _group_buildings(places: Mapping[str, Place]) -> defaultdict[str, set[str]]:

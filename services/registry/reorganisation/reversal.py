@@ -53,18 +53,19 @@ def _build_restoring_founding(place: Place) -> Founding:
         name_zh=place.name_zh,
         name_en=place.name_en,
         community=place.parent if place.tier is Tier.GRID else None,
-        street_office=place.street_office,
+        street_office=place.tier is Tier.STREET,
     )
 
 
 def _choose_heir(founded: Place, tree: TreeChange) -> str:
     """Choose the heir of a newly founded place, for a plan that undoes the founding.
 
-    The heir is the new place's predecessor, or else the closest place of the same tier.
+    The heir is the new place's predecessor, or else the closest grid or community.
     """
-    alike = [each for each in tree.before.values() if each.tier is founded.tier and not each.street_office]
+    tier = Tier.GRID if founded.tier is Tier.GRID else Tier.COMMUNITY
+    alike = [each for each in tree.before.values() if each.tier is tier]
     units, predecessor = tree.list_changed_units(), tree.find_predecessor(founded.code)
-    if predecessor is not None and (founded.street_office or not tree.before[predecessor].street_office):
+    if predecessor is not None and tree.before[predecessor].tier in (founded.tier, tier):
         return predecessor
     return min(
         alike, key=lambda each: (each.parent != founded.parent, each.code not in units, each.code)

@@ -137,7 +137,7 @@ def test_a_file_means_the_same_however_it_was_saved(kind: str, form: str) -> Non
         ("valid_from", "01/02/2027", "first day: could mean two days", "第2行开始日期：分不清哪个是月"),
         ("longitude_deg", "nan", "longitude: is not a number of degrees", "第2行经度：不是度数"),
         ("latitude_deg", "北纬37度", "latitude: is not a number of degrees", "第2行纬度：不是度数"),
-        ("tier", "street", "tier: is not a word that is known here", "第2行层级：不认识这个写法"),
+        ("tier", "lane", "tier: is not a word that is known here", "第2行层级：不认识这个写法"),
         ("fictional", "perhaps", "fictional: is neither yes nor no", "第2行虚构：请填“是”或“否”"),
     ],
 )

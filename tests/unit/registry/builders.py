@@ -32,13 +32,13 @@ _DISTRICT = Place(
 )
 
 
-_CODES = ("140303", "c01", "c01-g01", "c01-g01-b01", "c01-g01-b01-d1", "c01-g01-b01-d1-h101")
+_CODES = ("140303", "s01", "c01", "c01-g01", "c01-g01-b01", "c01-g01-b01-d1", "c01-g01-b01-d1-h101")
 
 
 def a_place(tier: Tier = Tier.DISTRICT, **changes: Any) -> Place:
-    """The district, or its community c01, and so on down to the household c01-g01-b01-d1-h101."""
+    """The district, its street s01, or its own community c01, and so on down to the household c01-g01-b01-d1-h101."""
     codes = dict(zip(Tier, _CODES, strict=True))
-    parents = dict(zip(Tier, (None, *_CODES), strict=False))
+    parents = dict(zip(Tier, (None, *_CODES), strict=False)) | {Tier.COMMUNITY: "140303"}
     given = {"code": codes[tier], "parent": parents[tier], "tier": tier}
     return msgspec.structs.replace(_DISTRICT, **given | changes)
 

@@ -14,6 +14,8 @@ export const communities = shallowRef<PlaceView[]>([])
 export const streetPlaces = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
 
+type Named = Parameters<typeof nameOf>[0]
+
 let isRequested = false
 
 /** Load the streets, communities and departments, once unless forced. */
@@ -38,7 +40,9 @@ export async function readNames(force = false): Promise<void> {
 const itemsByCode = computed(
   () =>
     new Map(
-      [...categories.value, ...places.value, ...communities.value, ...departments.value].map(each => [each.code, each]),
+      [categories, places, streetPlaces, communities, departments].flatMap(list =>
+        list.value.map(each => [each.code, each] as [string, Named]),
+      ),
     ),
 )
 
@@ -55,9 +59,13 @@ export const nameOfCode = (code: string | null | undefined): string => {
 export const categoryLabel = (subject: Classified, at?: string | null): string =>
   nameOfCategory(subject, at) || nameOfCode(subject.category)
 
-/** The street offices that communities belong to, by name. */
-export const streets = computed(() => [
-  ...new Set(communities.value.filter(isOffered).flatMap(each => each.street ?? [])),
-])
-export const streetOf = (community: string): string =>
-  communities.value.find(each => each.code === community)?.street ?? ''
+/** The streets and towns of today. */
+export const streets = computed(() => streetPlaces.value.filter(isOffered))
+
+/** Find a street by its code or, as filters may have it, by its name. */
+export const findStreet = (key: string | null | undefined): PlaceView | undefined =>
+  streetPlaces.value.find(each => each.code === key) ?? streets.value.find(each => each.name_zh === key)
+
+/** Return the code of the street that a community lies in, or of a street itself; otherwise ''. */
+export const streetOf = (code: string): string =>
+  findStreet(communities.value.find(each => each.code === code)?.parent ?? code)?.code ?? ''

@@ -108,8 +108,7 @@ function placesOrDepartments(): FinderItem[] {
   if (kind === 'grid' && props.step === 'correct_place') return toPlaceItems()
   if (kind === 'grid' || kind === 'building')
     return places.value.filter(place => place.tier === kind && isOffered(place)).map(toItem)
-  if (kind === 'communities')
-    return communities.value.filter(place => isOffered(place) && !place.street_office).map(toItem)
+  if (kind === 'communities') return communities.value.filter(isOffered).map(toItem)
   return toDepartmentItems(departments?.value?.items.filter(isSelectableDepartment) ?? [])
 }
 

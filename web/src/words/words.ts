@@ -26,9 +26,9 @@ export const named = (
   code: string | null | undefined,
 ): string => names?.[code ?? '']?.[inChinese() ? 'zh' : 'en'] ?? code ?? ''
 
-/** Return a name in the reader's language. */
-export const nameOf = (named: { name_zh: string; name_en: string } | undefined): string =>
-  named ? (inChinese() ? named.name_zh : named.name_en) : ''
+/** Return a name in the reader's language, after its street's if another place has the same. */
+export const nameOf = (named: { name_zh: string; name_en: string; qualifier?: string } | undefined): string =>
+  named ? (named.qualifier ?? '') + (inChinese() ? named.name_zh : named.name_en) : ''
 
 /** Pick the reader's language from a bilingual text of the API. */
 export const localized = (name: { zh: string; en: string } | null | undefined): string =>

@@ -180,8 +180,14 @@ def _list_value_conditions(filters: Filters) -> Iterator[Condition]:
         place = sa.literal(filters.ever_in, sa.Text)
         yield sa.or_(place.in_([c.community, c.grid]), has_key(c.former_places, place))
     if filters.street is not None:
-        communities = sa.select(places.c.code).where(places.c.street == filters.street)
-        yield c.community == sa.any_(array_of(communities))
+        street = places.alias("street")
+        is_named = sa.literal(filters.street, sa.Text).in_([street.c.code, street.c.street_name])
+        within = (
+            sa.select(places.c.code)
+            .join(street, street.c.code.in_([places.c.code, places.c.parent]))
+            .where(street.c.tier == "street", is_named)
+        )
+        yield c.community == sa.any_(array_of(within))
 
 
 def _list_progress_conditions(listing: Listing) -> Iterator[Condition]:

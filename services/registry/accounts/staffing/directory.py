@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Sequence
+from copy import copy
 from difflib import get_close_matches
 
 from chassis.tables.cells import compact
@@ -22,6 +23,13 @@ class Directory:
     def __init__(self, places: Iterable[Place], departments: Iterable[Department]) -> None:
         self._places, self._departments = list(places), list(departments)
         self._names = PlaceNames(self._places)
+        self._street = ""
+
+    def narrow(self, street: str) -> Directory:
+        """Return a directory that looks for communities and grids in the named street."""
+        narrower = copy(self)
+        narrower._street = street  # noqa: SLF001 - a copy of itself
+        return narrower
 
     def get_community(self, text: str) -> Place:
         """Return the community of this name. Raises: RowError."""
@@ -29,13 +37,16 @@ class Directory:
             parse_community_unit(text) or _OF_THE_SERVICE_CENTRE.sub("", text)
         )
         known = [each for each in self._places if each.tier is Tier.COMMUNITY]
-        return _require_one(found, text, known, unknown="unknown_community")
+        return _require_one(
+            self._names.keep_in_street(found, self._street), text, known, unknown="unknown_community"
+        )
 
     def get_grid(self, text: str, community: Place | None) -> Place:
         """Return the grid of this name, in a community or in the whole district. Raises: RowError."""
         code = None if community is None else community.code
         known = [each for each in self._places if each.tier is Tier.GRID and code in {None, each.parent}]
-        return _require_one(self._names.find_grids(text, community=code), text, known, unknown="unknown_grid")
+        found = self._names.keep_in_street(self._names.find_grids(text, community=code), self._street)
+        return _require_one(found, text, known, unknown="unknown_grid")
 
     def get_department(self, text: str) -> Department:
         """Return the department of this name, also as `区城管局`. Raises: RowError."""

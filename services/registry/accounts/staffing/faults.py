@@ -55,8 +55,8 @@ REASONS = {
         "找不到“{given}”这个网格；请核对社区，按登记的名称填写，如{like}，或先添加这个网格。",
     ),
     "several_places": Text(
-        "“{given}” can mean several places; write the full names of the community and the grid.",
-        "叫“{given}”的不止一处，请写明社区和网格的全称。",
+        "“{given}” can mean several places; name the street or town, and the community.",
+        "叫“{given}”的不止一处，请写明街道（镇）和社区（村），如“北山镇王家村”。",
     ),
     "no_places": Text(
         "No such communities or grids are on record yet; add them first.",

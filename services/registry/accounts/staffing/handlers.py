@@ -14,7 +14,6 @@ from chassis.processing.queries import answer, answer_in_context
 from chassis.tables.errors import InvalidFile
 from chassis.tables.matching import Match, match_file
 from chassis.tables.reader import build_aligned_table
-from contracts.registry.events import Tier
 from contracts.registry.queries.staffing import MAX_STAFF_FILE_BYTES, GetStaffSample, IssueSlips, LoadStaff
 from contracts.registry.views.accounts import AccountAction, AccountState
 from contracts.registry.views.staffing import (
@@ -45,7 +44,7 @@ from services.registry.messaging.delivery.message import Channel
 from services.registry.messaging.delivery.settings import is_configured
 from services.registry.places.organisation.repository import (
     list_all_departments,
-    list_places_on,
+    list_areas,
     lock_definitions,
 )
 from services.registry.residents.imports import mappings
@@ -111,11 +110,7 @@ def _match_columns(database: Database, query: LoadStaff) -> Match:
 
 
 def _load_directory(uow: UnitOfWork) -> Directory:
-    places = [
-        place
-        for tier in (Tier.COMMUNITY, Tier.GRID)
-        for place in list_places_on(uow.connection, None, parent=None, tier=tier, ended=False)
-    ]
+    places = list_areas(uow.connection)
     return Directory(places, (each for each in list_all_departments(uow.connection) if not each.removed))
 
 

@@ -21,6 +21,7 @@ from services.registry.accounts.staffing.posts import (
     parse_roles,
     parse_roles_without_unit,
 )
+from services.registry.places.organisation.names import STREET_HEADINGS
 from services.registry.residents.imports.presence import NOTES
 from services.wording import is_printable_line
 
@@ -28,7 +29,8 @@ LAYOUT = Layout(
     {
         "name": ("姓名", "名字", "人员姓名", "工作人员", "工作人员姓名"),
         "post": ("岗位", "角色", "岗位名称", "工作岗位", "职务", "职位", "role"),
-        "community": ("社区", "所在社区", "所属社区", "社区名称"),
+        "street": STREET_HEADINGS,
+        "community": ("社区", "所在社区", "所属社区", "社区名称", "村", "村居", "村名称", "所在村", "所属村"),
         "grid": ("网格", "所在网格", "所属网格", "负责网格", "责任网格", "网格名称"),
         "department": ("部门", "所在部门", "所属部门", "部门名称"),
         "unit": (
@@ -47,7 +49,7 @@ LAYOUT = Layout(
         "email": ("邮箱", "电子邮箱", "电子邮件", "e-mail"),
     },
     needed=("name", "post"),
-    alternatives=("post", "phone", "unit"),
+    alternatives=("post", "phone", "unit", "street", "community"),
     reports_hidden=True,
     notes=NOTES,
 )
@@ -86,7 +88,8 @@ def parse_row(line: Line, directory: Directory) -> StaffRow:
     if line.differing:
         raise RowError("columns_differ", given=LAYOUT.get_heading(min(line.differing)))
     name = _validate_name(read_name(line))
-    appointments = tuple(dict.fromkeys(_parse_appointments(line, directory)))
+    nearby = directory.narrow(_read_cell(line, "street"))
+    appointments = tuple(dict.fromkeys(_parse_appointments(line, nearby)))
     login, email = (
         _restore_digits(_read_cell(line, "login")).lower(),
         compact(_read_cell(line, "email")).lower(),

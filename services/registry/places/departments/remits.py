@@ -10,7 +10,7 @@ from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.version import CurrentDefinitions
 
-_TIERS = (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
+_TIERS = (Tier.STREET, Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
 # The communities and the sandbox.
 _NO_BUREAUS = ("COM", "SBX")
 

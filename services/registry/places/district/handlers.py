@@ -47,14 +47,14 @@ def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
         raise Invalid("a community or a grid has this code already", field="code")
     Draft(uow, to_local_day(uow.now)).save_district(named)
     others = [each for each in places.values() if each.tier is Tier.DISTRICT and each.code != named.code]
-    _move_communities(places.values(), {each.code for each in others}, named.code, uow)
+    _move_children(places.values(), {each.code for each in others}, named.code, uow)
     remove_places(others, uow)
     uow.store(Profiles).put(ONLY, profile)
     return profile.to_view(named)
 
 
-def _move_communities(places: Collection[Place], old: Collection[str], new: str, uow: UnitOfWork) -> None:
-    """Put the communities under the district's new code, in their past and planned versions too."""
+def _move_children(places: Collection[Place], old: Collection[str], new: str, uow: UnitOfWork) -> None:
+    """Put the streets and communities under the district's new code, in all their versions."""
     for each in places:
         if each.parent in old:
             moved = msgspec.structs.replace(each, parent=new)

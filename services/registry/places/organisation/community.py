@@ -42,7 +42,7 @@ class Group(msgspec.Struct, frozen=True, kw_only=True):
 def build_bodies(places: Iterable[Place]) -> Iterator[Body]:
     """Yield a Party committee, a residents' committee and a service centre for every community."""
     for place in places:
-        if place.tier is Tier.COMMUNITY and not place.street_office:
+        if place.tier is Tier.COMMUNITY:
             for kind, (zh, en) in NAMES.items():
                 yield Body(
                     code=f"{place.code}-{kind.replace('_', '-')}",

@@ -21,8 +21,6 @@ places = sa.Table(
     sa.Column("latitude_deg", sa.Double),
     sa.Column("parent_since", sa.Date),
     sa.Column("successors", JSONB, nullable=False),
-    sa.Column("street_office", sa.Boolean, nullable=False),
-    sa.Column("street", sa.Text),
     sa.Column("number", sa.Text),
     sa.Column("emitted", sa.Integer, nullable=False),
 )

@@ -1,8 +1,8 @@
-"""Finds communities and grids by their names, in the spellings that people type. Pure."""
+"""Finds streets, communities and grids by their names, in the spellings that people type. Pure."""
 
 import re
-from collections import defaultdict
-from collections.abc import Iterable
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Sequence
 
 from chassis.folding import fold_text
 from chassis.tables.cells import compact
@@ -11,11 +11,20 @@ from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
 from services.registry.places.organisation.place import Place
 
+# A remark in brackets is no part of a heading, so 镇 stands for 镇（街道） too.
+STREET_HEADINGS = (
+    *("街道", "街道名称", "所属街道", "所在街道", "街道办事处", "街道办", "办事处", "STREET_NAME"),
+    *("镇街", "街镇", "乡镇", "乡镇街道", "街道/乡镇", "乡镇/街道", "镇/街道", "街道/镇", "镇", "乡", "镇办"),
+    *("镇名称", "乡名称", "乡镇名称", "镇街名称", "所属镇", "所属乡镇", "所在乡镇", "所属镇街"),
+)
 _OF_COMMUNITY = re.compile(r"(?<=.)(社区)?(居民委员会|居委会)?$")
 _OF_VILLAGE = re.compile(r"(?<=.)村?村(民委员会|委会)$")
-_COMMITTEE = re.compile(r"(?<=.)(居民委员会|居委会)$")
-_OFFICE = re.compile(r"(?<=.)(街道)?(办事处|(?<=街道)办)$|(?<=.)街道$")
+_COMMITTEE = re.compile(r"(?<=.)(社区)?(居民委员会|居委会)$")
+_OFFICE = re.compile(r"(?<=.)(街道办|(街道)?办事处)$")
+_GOVERNMENT = re.compile(r"(?<=.[镇乡])(人民)?政府$")
+_OF_STREET = re.compile(r"(?<=.)(街道|镇|乡)$")
 _STREET_BEFORE = re.compile(r"^.+?(街道办事处|街道办|街道|镇|乡)(?=..)")
+_AFTER_STREET = re.compile(r"^(街道|镇|乡)?(办事处|办)?")
 _OF_GRID = re.compile(r"^网格(?=.)|(?<=.)网格$")
 _COMMUNITY_AS_UNIT = re.compile(
     r"(.{2,}?社区)(?:工作站|党群服务中心|居民委员会|居委会)?|(.{2,}?)(?:居民委员会|居委会)|(.+?村)村?(?:民委员会|委会)"
@@ -65,15 +74,38 @@ def make_grid_key(name: str, community: str = "") -> str:
 
 
 def normalise_street_name(typed: str) -> str:
-    """Return a street office's name as it is stored: `城关街道` for `城关` and `城关街道办事处`."""
-    name = normalise_name(typed)
-    return name if name.endswith(("镇", "乡")) or name.isascii() else f"{_OFFICE.sub('', name)}街道"
+    """Return a street's name, also for that of its office: `城关街道` for `城关街道办事处`."""
+    return _OFFICE.sub("街道", _GOVERNMENT.sub("", normalise_name(typed)), count=1)
 
 
 def normalise_community_name(typed: str) -> str:
-    """Return a community's name as it is stored: `东风社区` for `东风` and `东风社区居委会`."""
-    name = _COMMITTEE.sub("", _OF_VILLAGE.sub("村", normalise_name(typed)))
-    return name if "社区" in name or name.endswith("村") else f"{name}社区"
+    """Return a community's name, also for that of its committee: `王家村` for `王家村村委会`."""
+    return _COMMITTEE.sub("社区", _OF_VILLAGE.sub("村", normalise_name(typed)), count=1)
+
+
+def find_streets(typed: str, streets: Iterable[Place]) -> list[Place]:
+    """Return the streets with this name. `城关` may mean 城关镇 or 城关街道, but those two differ."""
+    own = _make_street_key(typed)
+    keys = [(each, _make_street_key(each.name_zh)) for each in streets]
+    return [each for each, key in keys if key == own] or [
+        each for each, key in keys if _OF_STREET.sub("", key) == own or _OF_STREET.sub("", own) == key
+    ]
+
+
+def _make_street_key(name: str) -> str:
+    return fold_text(compact(normalise_street_name(name)))
+
+
+def map_qualifiers(places: Sequence[Place]) -> dict[str, str]:
+    """Return the street's name by the code of each community that shares its name with another."""
+    streets = {each.code: each.name_zh for each in places if each.tier is Tier.STREET}
+    communities = [each for each in places if each.tier is Tier.COMMUNITY]
+    parents = Counter(name for name, _ in {(each.name_zh, each.parent) for each in communities})
+    return {
+        each.code: streets[each.parent]
+        for each in communities
+        if each.parent in streets and parents[each.name_zh] > 1
+    }
 
 
 def normalise_grid_name(typed: str, community: str) -> str:
@@ -113,10 +145,14 @@ def _parse_number(text: str) -> int | None:
 class PlaceNames:
     """The communities and grids among some places, by name, code or the district's own number.
 
-    Each search returns all that fit: none for an unknown name, several for an ambiguous one.
+    Each search returns all that fit: none for an unknown name, several for an ambiguous one. The streets
+    among the places tell namesakes apart.
     """
 
     def __init__(self, places: Iterable[Place]) -> None:
+        places = list(places)
+        streets = (each for each in places if each.tier is Tier.STREET)
+        self._streets = {each.code: each for each in sorted(streets, key=lambda each: -len(each.name_zh))}
         self._by_code = {each.code: each for each in places if each.tier in (Tier.COMMUNITY, Tier.GRID)}
         self._communities = defaultdict[str, list[Place]](list)
         without_remark = defaultdict[str, list[Place]](list)
@@ -136,11 +172,33 @@ class PlaceNames:
             self._communities.setdefault(key, alike)
 
     def find_communities(self, typed: str) -> list[Place]:
-        """Return the communities with this name, which may begin with the name of their street office."""
+        """Return the communities with this name, which may have their street before it or in brackets."""
         key = make_community_key(typed)
-        found = self._communities.get(key) or self._communities.get(_STREET_BEFORE.sub("", key))
+        found = self._communities.get(key) or self._find_with_street(typed)
         found = found or self._find_by_number(typed, Tier.COMMUNITY)
         return _prefer_exact(found or self._find_by_code(typed, Tier.COMMUNITY), typed)
+
+    def keep_in_street(self, places: list[Place], street: str) -> list[Place]:
+        """Return the communities or grids that lie in the named street, or else in none.
+
+        A name that no street has says nothing, so all the places are returned.
+        """
+        named = {each.code for each in find_streets(street, self._streets.values())}
+        if not named:
+            return places
+        above = [(each, self._by_code.get(each.parent or "", each).parent) for each in places]
+        return [each for each, parent in above if parent in named] or [
+            each for each, parent in above if parent not in self._streets
+        ]
+
+    def _find_with_street(self, typed: str) -> list[Place]:
+        text = fold_text(compact(typed))[:_MAX_LENGTH]
+        for street in self._streets.values():
+            before, name, after = text.partition(_make_street_key(street.name_zh))
+            rest = _AFTER_STREET.sub("", after).strip(f"{_SIGNS}()") or before.strip(f"{_SIGNS}()")
+            if name and (found := self._communities.get(make_community_key(rest))):
+                return self.keep_in_street(found, street.name_zh)
+        return self._communities.get(_STREET_BEFORE.sub("", make_community_key(typed)), [])
 
     def find_grids(self, typed: str, *, community: str | None = None) -> list[Place]:
         """Return the grids with this name in a community, or in the whole district if none is given.
@@ -157,7 +215,7 @@ class PlaceNames:
         if numbered and not (found and len(compact(typed)) <= _MAX_ORDINAL_LENGTH):
             return numbered
         if found or community is not None:
-            return _prefer_exact(found, typed)
+            return [each for each in found if compact(each.name_zh) == compact(typed)] or list(found)
         text = compact(typed)[:_MAX_LENGTH]
         for end in range(len(text) - 1, 0, -1):
             above, key = self.find_communities(text[:end]), make_grid_key(text[end:].lstrip(_SIGNS))
@@ -182,5 +240,7 @@ class PlaceNames:
 
 
 def _prefer_exact(found: list[Place], typed: str) -> list[Place]:
-    """Return the places whose name is spelled exactly as typed or, if there is none, all the places."""
-    return [each for each in found if compact(each.name_zh) == compact(typed)] or list(found)
+    """Return the places, but of siblings only those that are spelled exactly as typed, if any are."""
+    exact = [each for each in found if compact(each.name_zh) == compact(typed)]
+    parents = {each.parent for each in exact}
+    return [each for each in found if each in exact or each.parent not in parents]

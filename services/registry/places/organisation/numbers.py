@@ -1,4 +1,4 @@
-"""The district's own numbers for its departments, communities and grids. Pure."""
+"""The district's own numbers for its departments and places. Pure."""
 
 from collections.abc import Iterable
 from typing import Protocol

@@ -23,6 +23,8 @@ ABOVE: dict[Tier, tuple[Tier, ...]] = {
     Tier.DOORWAY: (Tier.BUILDING,),
     Tier.HOUSEHOLD: (Tier.DOORWAY,),
 }
+# The tiers that have staff, premises and money. One can succeed the other.
+UNITS = (Tier.STREET, Tier.COMMUNITY)
 # Only registry needs these, so they are not published.
 _UNPUBLISHED_TIERS = (Tier.DOORWAY, Tier.HOUSEHOLD)
 
@@ -33,13 +35,11 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     Places are never deleted: they end, and `successor` refers to the place that replaces them. The position
     (WGS-84) is that of a building, or of the middle of a grid.
 
-    Three fields are set only by a reorganisation. `parent_since` is the day on which the place moved to its
-    parent. `successors` lists all places that took over a part of it, `successor` first. `street_office`
-    marks a street office 街道办事处, which has the tier of a community but no grids.
+    `parent_since` is the day on which a community or a grid moved to its parent. `successors`, which only a
+    reorganisation sets, lists all places that took over a part of it, `successor` first.
 
-    `street` is the name of the street office to which a community belongs. It serves filters and figures
-    only. A place that is removed on its first day has an empty period. `number` is the district's own code
-    for a community or a grid.
+    A place that is removed on its first day has an empty period. `number` is the district's own code for a
+    street, a community or a grid.
     """
 
     code: str
@@ -55,8 +55,6 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     latitude_deg: float | None = None
     parent_since: date | None = None
     successors: tuple[str, ...] = ()
-    street_office: bool = False
-    street: str | None = None
     number: str | None = None
 
     @property
@@ -81,7 +79,6 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
             fictional=self.fictional,
             valid_from=self.valid_from,
             valid_to=self.valid_to,
-            street=self.street or msgspec.UNSET,
             number=self.number or msgspec.UNSET,
         )
 
@@ -89,6 +86,11 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
 def is_code(text: str) -> bool:
     """Return whether `text` is a well-formed code."""
     return len(text) <= MAX_CODE_LENGTH and _CODE.fullmatch(text) is not None
+
+
+def list_heir_tiers(place: Place) -> tuple[Tier, ...]:
+    """Return the tiers of the places that may succeed a place."""
+    return UNITS if place.tier in UNITS else (place.tier,)
 
 
 def check_tree(places: Iterable[Place]) -> None:
@@ -114,8 +116,6 @@ def _check_period(place: Place) -> None:
 def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
     """Check that a place's parent exists, has a tier above the place, and exists for the required period."""
     above = ABOVE[place.tier]
-    if place.street is not None and place.tier is not Tier.COMMUNITY:
-        raise MisplacedError(place.code, "street_of_community")
     if not above:
         if place.parent is not None:
             raise MisplacedError(place.code, "district_with_parent")
@@ -123,7 +123,7 @@ def _check_parent(place: Place, by_code: Mapping[str, Place]) -> None:
     parent = by_code.get(place.parent or "")
     if parent is None and not any(each.tier is Tier.DISTRICT for each in by_code.values()):
         raise MisplacedError(place.code, "district_unnamed")
-    if parent is None or parent.tier not in above or parent.street_office:
+    if parent is None or parent.tier not in above:
         raise MisplacedError(place.code, "parent_missing", tier=above[0].value)
     ends_later = parent.valid_to is not None and (place.valid_to is None or place.valid_to > parent.valid_to)
     # A building is older than its grid once the grid was divided or replaced.
@@ -138,7 +138,7 @@ def _check_successor(place: Place, by_code: Mapping[str, Place]) -> None:
     if place.successor is None:
         return
     successor = by_code.get(place.successor)
-    if place.valid_to is None or successor is None or successor.tier is not place.tier:
+    if place.valid_to is None or successor is None or successor.tier not in list_heir_tiers(place):
         raise MisplacedError(place.code, "unfit_successor")
     if not successor.exists_on(place.valid_to):
         raise MisplacedError(place.code, "late_successor")

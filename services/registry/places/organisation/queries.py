@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from chassis.data.engine import Database
 from chassis.processing.queries import answer_anyone
 from chassis.refusal import Invalid, NotFound
+from contracts.registry.events import Tier
 from contracts.registry.queries.organisation import GetPlaceHistory
 from contracts.registry.queries.people import GetCommunity
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
@@ -26,6 +27,7 @@ from services.registry.places.organisation import repository
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.history import History
+from services.registry.places.organisation.names import map_qualifiers
 from services.registry.places.organisation.place import Place, is_code
 from services.registry.places.organisation.version import list_earlier_names
 from services.registry.places.organisation.version_repository import list_versions
@@ -50,10 +52,28 @@ def list_places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
         if len(found) > MAX_PLACES:
             raise Invalid("too many places; ask for those of one parent", field="parent", reason="required")
         versions = list_versions(connection)
+        units = repository.list_units(connection)
     if query.on is not None:
         found = _revert_to_day(found, History(versions, lambda _: None), query, query.on)
-    return _build_views_with_earlier_names(
+    views = _build_views_with_earlier_names(
         found, PlaceView, list_earlier_names(versions), ReferenceKind.PLACE
+    )
+    return _name_streets(views, units)
+
+
+def _name_streets(views: tuple[PlaceView, ...], units: list[Place]) -> tuple[PlaceView, ...]:
+    """Return the views with the names of their streets."""
+    streets = {each.code: each.name_zh for each in units if each.tier is Tier.STREET}
+    if not streets:
+        return views
+    qualifiers = map_qualifiers(units)
+    return tuple(
+        msgspec.structs.replace(
+            each,
+            street=streets.get(each.parent or "", msgspec.UNSET),
+            qualifier=qualifiers.get(each.code) or qualifiers.get(each.parent or "", msgspec.UNSET),
+        )
+        for each in views
     )
 
 
@@ -141,9 +161,8 @@ def _build_view[V: (PlaceView, CategoryView, DepartmentView)](
     item: Place | Category | Department, view: type[V]
 ) -> V:
     fields = msgspec.structs.asdict(item)
-    for optional in ("street", "number"):
-        if fields.get(optional) is None:
-            fields.pop(optional, None)
+    if fields.get("number") is None:
+        fields.pop("number", None)
     return msgspec.convert(fields, view)
 
 

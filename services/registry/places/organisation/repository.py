@@ -159,9 +159,28 @@ def select_places_within(codes: Collection[str]) -> sa.CTE:
 
 
 def select_subtree(root: str) -> sa.CTE:
-    """Build a subquery for the `code` of one place and of all places within it."""
-    below = sa.select(places.c.code).where(places.c.code == root).cte("below", recursive=True)
+    """Build a subquery for the `code` of one place and of all places within it.
+
+    It is empty for a street, whose office keeps no records of its communities' residents.
+    """
+    is_root = sa.and_(places.c.code == root, places.c.tier != Tier.STREET.value)
+    below = sa.select(places.c.code).where(is_root).cte("below", recursive=True)
     return below.union_all(sa.select(places.c.code).where(places.c.parent == below.c.code))
+
+
+def list_units(connection: Connection) -> list[Place]:
+    """Return the streets and communities, also those that have ended."""
+    return [each.value for each in PlaceStore.read(connection, "WHERE tier IN ('street', 'community')", {})]
+
+
+def list_areas(connection: Connection, day: date | None = None) -> list[Place]:
+    """Return the district with the streets, communities and grids that exist on `day`, or today."""
+    tiers = (Tier.DISTRICT, Tier.STREET, Tier.COMMUNITY, Tier.GRID)
+    return [
+        each
+        for tier in tiers
+        for each in list_places_on(connection, day, parent=None, tier=tier, ended=False)
+    ]
 
 
 def load_with_ancestors(connection: Connection, code: str) -> list[Place]:

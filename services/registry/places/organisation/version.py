@@ -28,7 +28,7 @@ TYPES: Mapping[ReferenceKind, type[Definition]] = {
 KINDS = {type_: kind for kind, type_ in TYPES.items()}
 _SHOWN_ELSEWHERE = ("code", "valid_from")
 _IMPLIED_AT_FIRST = ("parent", "meaning")
-_OF_REORGANISATIONS = ("parent_since", "successors", "street_office")
+_OF_REORGANISATIONS = ("parent_since", "successors")
 
 
 class Version(msgspec.Struct, frozen=True, kw_only=True):

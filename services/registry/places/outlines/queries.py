@@ -3,6 +3,7 @@
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer_anyone
+from contracts.registry.events import Tier
 from contracts.registry.queries.outlines import CheckOutlines
 from contracts.registry.queries.reference import ListOutlines
 from contracts.registry.views.outlines import (
@@ -16,6 +17,7 @@ from contracts.registry.views.outlines import (
     Position,
 )
 from services.registry.places.organisation.errors import ReferenceDataError
+from services.registry.places.organisation.names import map_qualifiers
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.places.outlines.handlers import authorize, check_distances, read_file
 from services.registry.places.outlines.jobs import OutlinesRead
@@ -54,6 +56,8 @@ def check_outlines(database: Database, principal: Principal, query: CheckOutline
         drawn: set[str | None] = {each.code for each in list_current_outlines(connection)}
     found = read_file(query, places, known)
     drawn |= {each.code for each in found.outlines}
+    outlined = [each for each in places.values() if each.tier is not Tier.STREET]
+    qualifiers = map_qualifiers(list(places.values()))
     return OutlinePreview(
         outlines=found.outlines,
         in_metres=found.in_metres,
@@ -61,10 +65,16 @@ def check_outlines(database: Database, principal: Principal, query: CheckOutline
         meridians=found.meridians,
         far=_find_first_far(found, known),
         places=tuple(
-            OutlinedPlace(code=each.code, parent=each.parent, name_zh=each.name_zh, name_en=each.name_en)
-            for each in places.values()
+            OutlinedPlace(
+                code=each.code,
+                parent=each.parent,
+                name_zh=each.name_zh,
+                name_en=each.name_en,
+                qualifier=qualifiers.get(each.code, ""),
+            )
+            for each in outlined
         ),
-        missing=tuple(code for code, each in places.items() if code not in drawn and not each.street_office),
+        missing=tuple(each.code for each in outlined if each.code not in drawn),
     )
 
 

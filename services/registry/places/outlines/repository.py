@@ -34,9 +34,9 @@ _OF_TODAY = (
     .where(is_valid_on(places, TODAY))
     .order_by(outlines.c.code)
 )
-_UNITS = "WHERE tier IN ('community', 'grid') ORDER BY code"
+_UNITS = "WHERE tier IN ('street', 'community', 'grid') ORDER BY code"
 _OUTLINED = """
-WHERE tier IN ('community', 'grid')
+WHERE tier IN ('street', 'community', 'grid')
 AND (valid_to IS NULL OR (cell_now() AT TIME ZONE 'Asia/Shanghai')::date < valid_to) ORDER BY code
 """
 _POSITIONS = sa.text("""

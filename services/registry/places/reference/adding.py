@@ -1,4 +1,4 @@
-"""Adds communities, grids and categories under codes that the system makes. Pure."""
+"""Adds streets, communities, grids and categories under codes that the system makes. Pure."""
 
 from collections.abc import Container, Mapping
 from datetime import date
@@ -9,20 +9,22 @@ from msgspec.structs import replace
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.names import (
+    find_streets,
     make_community_key,
     make_grid_key,
     normalise_community_name,
     normalise_grid_name,
+    normalise_street_name,
 )
 from services.registry.places.organisation.place import Place
 
 _MAX_CATEGORIES = 99
-# A place's parent, and what the spellings of its name share.
+# A grid's community, and what the spellings of a name share. Communities are kept under None.
 _Key = tuple[str | None, str]
 
 
 class Tree:
-    """The communities and grids that exist on a day; new ones can be added by name.
+    """The streets, communities and grids that exist on a day; new ones can be added by name.
 
     `places` includes all past and planned places, because a code is never reused.
     """
@@ -31,13 +33,11 @@ class Tree:
         self._places, self._on = dict(places), on
         self._numbers: dict[str, count[int]] = {}
         self._named: dict[_Key, list[Place]] = {}
+        self.streets: dict[str, Place] = {}
         self._district = next((each for each in places.values() if each.tier is Tier.DISTRICT), None)
         for each in places.values():
-            is_open = each.valid_to is None or on < each.valid_to
-            if is_open and each.tier in (Tier.COMMUNITY, Tier.GRID) and not each.street_office:
-                self._named.setdefault(self._make_key(places[each.parent or ""], each.name_zh), []).append(
-                    each
-                )
+            if each.valid_to is None or on < each.valid_to:
+                self._index(each)
 
     def require_district(self, subject: str) -> Place:
         """Return the district. Raises: ReferenceDataError about `subject` if it has no name yet."""
@@ -45,22 +45,37 @@ class Tree:
             raise ReferenceDataError(subject, "district_unnamed")
         return self._district
 
-    def find_by_name(self, parent: Place, typed: str) -> list[Place]:
-        """Return the communities of the district, or the grids of a community, that have this name."""
-        found = self._named.get(self._make_key(parent, typed), [])
+    def find_by_name(self, tier: Tier, parent: Place, typed: str) -> list[Place]:
+        """Return the streets, communities or grids of this name that lie directly in `parent`."""
+        if tier is Tier.STREET:
+            return find_streets(typed, self.streets.values())
+        named = self._named.get(self._make_key(parent, typed), [])
+        found = [each for each in named if each.parent == parent.code]
         return [each for each in found if each.name_zh == typed] or found
+
+    def list_namesakes(self, typed: str) -> list[Place]:
+        """Return the communities of this name in the whole district."""
+        return list(self._named.get((None, make_community_key(typed)), []))
+
+    def get_parent(self, place: Place) -> Place:
+        """Return the place directly above a place."""
+        return self._places[place.parent or ""]
 
     def has_grids(self, community: Place) -> bool:
         """Return whether a community has a grid."""
         return any(parent == community.code for parent, _ in self._named)
 
-    def add(self, parent: Place, typed: str) -> Place:
-        """Add a community to the district, or a grid to a community, and return it."""
-        is_grid = parent.tier is Tier.COMMUNITY
-        name = normalise_grid_name(typed, parent.name_zh) if is_grid else normalise_community_name(typed)
+    def add(self, tier: Tier, parent: Place, typed: str) -> Place:
+        """Add a street, a community or a grid to `parent`, and return it."""
+        if tier is Tier.STREET:
+            prefix, name = "s", normalise_street_name(typed)
+        elif tier is Tier.COMMUNITY:
+            prefix, name = "c", normalise_community_name(typed)
+        else:
+            prefix, name = f"{parent.code}-g", normalise_grid_name(typed, parent.name_zh)
         place = Place(
-            code=self._find_free_code(f"{parent.code}-g" if is_grid else "c"),
-            tier=Tier.GRID if is_grid else Tier.COMMUNITY,
+            code=self._find_free_code(prefix),
+            tier=tier,
             parent=parent.code,
             name_zh=name,
             name_en=name,
@@ -68,8 +83,14 @@ class Tree:
             valid_from=self._on,
         )
         self._places[place.code] = place
-        self._named[self._make_key(parent, typed)] = [place]
+        self._index(place, typed)
         return place
+
+    def move(self, community: Place, parent: Place) -> Place:
+        """Put a community into another street, and return it."""
+        named = self._named[None, make_community_key(community.name_zh)]
+        moved = named[named.index(community)] = replace(community, parent=parent.code)
+        return moved
 
     def rename_grids(self, before: Place, after: Place) -> list[Place]:
         """Return the grids whose names begin with a renamed community's old name, with their new names."""
@@ -83,6 +104,15 @@ class Tree:
             for each in self._places.values()
             if each.tier is Tier.GRID and each.parent == before.code and each.exists_on(self._on)
         ]
+
+    def _index(self, place: Place, typed: str | None = None) -> None:
+        if place.tier is Tier.STREET:
+            self.streets[place.code] = place
+        elif place.tier is Tier.COMMUNITY:
+            self._named.setdefault((None, make_community_key(place.name_zh)), []).append(place)
+        elif place.tier is Tier.GRID:
+            key = self._make_key(self.get_parent(place), typed or place.name_zh)
+            self._named.setdefault(key, []).append(place)
 
     def _find_free_code(self, prefix: str) -> str:
         codes = (f"{prefix}{number:02d}" for number in self._numbers.setdefault(prefix, count(1)))

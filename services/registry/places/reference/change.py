@@ -15,7 +15,6 @@ from contracts.registry.events import Tier
 from services.registry.places.organisation.category import TASK, Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.meaning import has_new_meaning
-from services.registry.places.organisation.names import normalise_street_name
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference.category_change import TRAITS, revise_category
@@ -28,8 +27,6 @@ _IMPLIED_GROUP = re.compile(r"\d{2}(?=\d{2}$)")
 def apply_to_place(before: Place | None, command: DefinePlace, code: str) -> Place:
     """Return a new or changed place. Raises: Invalid."""
     provided = _get_provided_fields(command, "tier", "parent", "successor") | _get_new_names(before, command)
-    if command.street is not msgspec.UNSET:
-        provided["street"] = normalise_street_name(command.street) or None
     provided |= _get_new_number(command)
     if command.point is not None:
         provided |= msgspec.structs.asdict(command.point)
@@ -81,13 +78,13 @@ def make_next_version[D: Definition](new: D, old: D | None, *, on: date) -> D:
     """
     if isinstance(new, Place) and isinstance(old, Place):
         _check_place_change(new, old)
-        # A file has no columns for what a reorganisation has set.
+        has_moved = new.tier is Tier.COMMUNITY and new.parent != old.parent
+        # A file has no columns for what a move or a reorganisation has set.
         return msgspec.structs.replace(
             new,
             valid_from=old.valid_from,
-            parent_since=old.parent_since,
+            parent_since=on if has_moved else old.parent_since,
             successors=old.successors,
-            street_office=old.street_office,
         )
     if isinstance(new, Category) and isinstance(old, Category):
         meaning = max(new.traits.meaning, old.traits.meaning + (new.is_group != old.is_group))
@@ -152,13 +149,13 @@ def move_buildings(places: Iterable[Place], closed: Place) -> Iterator[Place]:
 def _check_place_change(new: Place, old: Place) -> None:
     """Refuse the changes to a place that are not allowed.
 
-    The tier cannot change. Only a building can get another parent. An end date that a reorganisation has set
-    cannot change.
+    The tier cannot change. Only a community or a building can get another parent. An end date that a
+    reorganisation has set cannot change.
     """
     if old.successors and (new.valid_to, new.successor) != (old.valid_to, old.successor):
         raise Invalid("a reorganisation has ended it; only another one can undo that", field="closed")
     for field in ("tier", "parent"):
-        may_change = field == "parent" and old.tier is Tier.BUILDING
+        may_change = field == "parent" and old.tier in (Tier.COMMUNITY, Tier.BUILDING)
         if getattr(new, field) != getattr(old, field) and not may_change:
             raise Invalid("close this place and add another instead", field=field)
 

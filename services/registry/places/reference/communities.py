@@ -1,13 +1,11 @@
-"""Reads and writes the list of communities and grids by name, as districts keep it."""
+"""Reads and writes the list of streets, communities and grids by name, as districts keep it."""
 
 import csv
 import io
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
-
-from msgspec.structs import replace
 
 from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
@@ -17,29 +15,31 @@ from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
 from services.registry.places.organisation.errors import ReferenceDataError
-from services.registry.places.organisation.names import normalise_street_name
+from services.registry.places.organisation.names import STREET_HEADINGS
 from services.registry.places.organisation.place import Place
-from services.registry.places.reference.adding import Tree
 
 _CODE_WORDS = ("编码", "代码", "ID")
 LAYOUT = Layout(
     {
-        "street": (
-            *("街道", "街道名称", "所属街道", "街道办事处", "街道办", "办事处"),
-            *("镇街", "街镇", "乡镇", "乡镇街道", "街道/乡镇", "乡镇/街道", "STREET_NAME"),
-        ),
+        "street": STREET_HEADINGS,
         "community": (
             *("社区", "社区名称", "所属社区", "所在社区", "居委会", "社区居委会"),
             *("村居", "村社区", "社区/村", "村/社区", "COMMUNITY_NAME"),
+            *("村", "村名", "村名称", "村居名称", "行政村", "行政村名称", "村委会", "所属村"),
         ),
         "grid": ("网格", "网格名称", "所属网格", "网格名", "网格号", "网格编号", "网格序号", "GRID_NAME"),
         "community_number": (
-            *(f"社区{each}" for each in _CODE_WORDS),
+            *(f"{unit}{each}" for unit in ("社区", "村") for each in _CODE_WORDS),
             "社区编号",
             "COMMUNITY_ID",
             "COMMUNITY_CODE",
         ),
         "grid_number": (*(f"网格{each}" for each in _CODE_WORDS), "GRID_ID", "GRID_CODE"),
+        "street_number": (
+            *(f"{unit}{each}" for unit in ("街道", "镇", "乡镇") for each in _CODE_WORDS),
+            *("街道编号", "STREET_ID", "STREET_CODE"),
+        ),
+        "district": ("县", "区", "县区", "区县", "县名称", "区名称", "区县名称"),
     },
     needed=("community", "grid"),
     alternatives=("grid",),
@@ -48,7 +48,9 @@ WITHOUT_GRIDS = Layout(LAYOUT.columns, needed=("community",))
 _MAX_NAME_LENGTH = 50
 # A column of people, or of grids under a heading that is not known.
 _NOT_OF_COMMUNITIES = re.compile("姓名|网格(?![数员长])")
-_FIRST_GRID = "第一网格"
+# 统计用区划代码: a village's twelve digits begin with the nine of its town, whose own row ends in 000.
+_DIVISION_HEADING = re.compile("区划(代码|编码|码)")
+_DIVISION_CODE = re.compile(r"(\d{9})\d{3}")
 # Grids are often counted from 1 in each community, which does not make a code.
 _MAX_ORDINAL_LENGTH = 3
 _AS_ABOVE = ("同上", "〃", '"', "”")
@@ -62,15 +64,22 @@ _ROUNDED_NUMBER = re.compile(r"\d(\.\d+)?e\+?0*([4-9]|[1-9]\d+)", re.IGNORECASE)
 
 
 class Entry(NamedTuple):
-    """A row of the list, with its merged cells filled in."""
+    """A row of the list, with its merged cells filled in.
+
+    `street` is empty for a directly governed community, and None in a list without streets. A row without a
+    `community` only names its street. `implied_street_number` is read from the community's official code.
+    """
 
     row: int
     street: str | None
-    community: str
+    community: str | None
     grids: Sequence[str]
     community_number: str | None = None
     grid_number: str | None = None
     needs_grid: bool = False
+    street_number: str | None = None
+    implied_street_number: str | None = None
+    district: str | None = None
 
 
 def is_list_of_communities(table: Table) -> bool:
@@ -78,67 +87,17 @@ def is_list_of_communities(table: Table) -> bool:
     headings = [each for each in table.columns if compact(each.heading) != "序号"]
     if any(_NOT_OF_COMMUNITIES.search(each.heading) for each in headings):
         return False
-    return len(headings) == 1 or any(each.name in ("street", "community_number") for each in headings)
-
-
-def build_places(entries: Iterable[Entry], tree: Tree) -> dict[Place, int]:
-    """Return the places that a list adds, numbers or moves to another street office, each with its row.
-
-    Every case lies in a grid, so a list without grids gives one to each community that has none.
-
-    Raises: ReferenceDataError.
-    """
-    district = tree.require_district("the file")
-    found: dict[str, tuple[Place, int]] = {}
-    streets: dict[str, tuple[str, int]] = {}
-    numbers: dict[str, str] = {}
-
-    def place(parent: Place, typed: str, row: int) -> Place:
-        known = tree.find_by_name(parent, typed)
-        if len(known) > 1:
-            raise ReferenceDataError(f"row {row}", "several_named", name=typed)
-        if known:
-            return known[0]
-        new = tree.add(parent, typed)
-        found[new.code] = new, row
-        return new
-
-    for row, street, name, grids, community_number, grid_number, needs_grid in entries:
-        community = place(district, name, row)
-        if street is not None:
-            other, first = streets.setdefault(community.code, (street, row))
-            if street != other:
-                raise ReferenceDataError(
-                    f"row {row}", "two_streets", first=first, name=name, street=street, other=other
-                )
-            latest, _ = found.get(community.code, (community, row))
-            found[community.code] = replace(latest, street=street), first
-        _give_number(community, community_number, row, found=found, given=numbers)
-        for each in grids:
-            _give_number(place(community, each, row), grid_number, row, found=found, given=numbers)
-        if needs_grid and not tree.has_grids(community):
-            place(community, _FIRST_GRID, row)
-    return dict(found.values())
-
-
-def _give_number(
-    place: Place, number: str | None, row: int, *, found: dict[str, tuple[Place, int]], given: dict[str, str]
-) -> None:
-    """Put a place with its new number into `found`. Raises: ReferenceDataError if it was `given` another."""
-    if number is None:
-        return
-    if (other := given.setdefault(place.code, number)) != number:
-        raise ReferenceDataError(f"row {row}", "two_numbers", name=place.name_zh, number=number, other=other)
-    latest, first = found.get(place.code, (place, row))
-    if latest.number != number:
-        found[place.code] = replace(latest, number=number), first
+    return len(headings) == 1 or any(
+        each.name in ("street", "community_number") or _DIVISION_HEADING.search(each.heading)
+        for each in headings
+    )
 
 
 def parse_entries(table: Table) -> Iterator[Entry]:
     """Yield the rows that name places.
 
     An empty cell takes the value of the cell above, because merged cells look like that in a text file. But
-    if the list repeats its street offices in every row, an empty street office cell means that there is none.
+    if the list repeats its streets in every row, an empty street cell means that there is none.
 
     Raises: ReferenceDataError.
     """
@@ -146,30 +105,42 @@ def parse_entries(table: Table) -> Iterator[Entry]:
     written = [each.text("street") for each in lines]
     repeats = any(one == other and one not in (None, *_AS_ABOVE) for one, other in pairwise(written))
     at = [column.position for column in table.columns if column.name == "street"]
-    of_community, of_grid = _find_number_columns(table)
+    of_street, of_community, of_grid = _find_number_columns(table)
+    is_official = of_community is not None and bool(_DIVISION_HEADING.search(of_community.heading))
     needs_grid = not any(each.name == "grid" for each in table.columns)
-    street = community = None
+    street, community, district = "" if at else None, None, None
     for line in lines:
         own_street, own = _read_name(line, "street"), _read_name(line, "community")
+        district = district if line.text("district") in (None, *_AS_ABOVE) else line.text("district")
         # The reader takes 无 and a dash for empty cells.
         says_none = own_street is None and any(each < len(line.row) and line.row[each].text for each in at)
-        if own_street not in _AS_ABOVE and (own_street or says_none or (repeats and own)):
-            street = own_street and normalise_street_name(own_street)
+        if own_street not in (*_AS_ABOVE, street) and (own_street or says_none or (repeats and own)):
+            street, community = own_street or "", None
         grids = _read_grids(line)
         if own is not None and own not in _AS_ABOVE:
             community = own
-        elif not grids:
+        elif not (grids or own_street):
             continue
-        if community is None:
+        if grids and community is None:
             raise ReferenceDataError(f"row {line.number}", "community_missing")
-        grid_number = _read_number(line, of_grid) if len(grids) == 1 else None
+        number = _read_number(line, of_community)
+        official = _DIVISION_CODE.fullmatch(number or "") if is_official else None
         yield Entry(
-            line.number, street, community, grids, _read_number(line, of_community), grid_number, needs_grid
+            row=line.number,
+            street=street,
+            community=community if own or grids else None,
+            grids=grids,
+            community_number=number,
+            grid_number=_read_number(line, of_grid) if len(grids) == 1 else None,
+            needs_grid=needs_grid,
+            street_number=_read_number(line, of_street),
+            implied_street_number=official[1] if official else None,
+            district=district,
         )
 
 
-def _find_number_columns(table: Table) -> tuple[Column | None, Column | None]:
-    """Return the columns with the district's own codes of communities and of grids.
+def _find_number_columns(table: Table) -> tuple[Column | None, Column | None, Column | None]:
+    """Return the columns with the district's own codes of streets, of communities and of grids.
 
     A column is not used if a spreadsheet has rounded its codes, or if it only counts a community's grids.
     """
@@ -188,9 +159,22 @@ def _find_number_columns(table: Table) -> tuple[Column | None, Column | None]:
         return None
 
     plain = ("编码", "代码")
-    return find("community_number", () if has_grids else plain), find(
-        "grid_number", ("网格编号", *plain)
-    ) if has_grids else None
+    # A list may have the official codes of its county and its towns as well.
+    official = max(
+        (each for each in table.columns if _DIVISION_HEADING.search(each.heading)),
+        key=lambda column: len({_read_number(line, column) for line in lines}),
+        default=None,
+    )
+    if official is not None and not any(
+        _DIVISION_CODE.match(_read_number(each, official) or "") for each in lines
+    ):
+        official = None
+    of_villages = [compact(official.heading)] if official else []
+    return (
+        find("street_number", ()),
+        find("community_number", of_villages if has_grids else (*of_villages, *plain)),
+        find("grid_number", ("网格编号", *plain)) if has_grids else None,
+    )
 
 
 def _read_number(line: Line, column: Column | None) -> str | None:
@@ -216,7 +200,7 @@ def list_unused_columns(table: Table) -> tuple[str, ...]:
         at = column.position
         if column in numbered or not any(at < len(each.row) and each.row[at].text for each in table.lines):
             return False
-        return column.name in ("community_number", "grid_number") or (
+        return column.name in ("street_number", "community_number", "grid_number") or (
             not _is_read(column, table) and column.name in (None, *LAYOUT.alternatives)
         )
 
@@ -258,20 +242,26 @@ def _validate_name(text: str, row: int) -> str:
 
 def format_csv(places: Sequence[Place]) -> str:
     """Return the list as CSV; without communities it is the empty template."""
-    grids: dict[str | None, list[Place]] = {}
+    grids: dict[str | None, list[Place | None]] = {}
     for each in places:
         if each.tier is Tier.GRID:
             grids.setdefault(each.parent, []).append(each)
-    communities = [each for each in places if each.tier is Tier.COMMUNITY and not each.street_office]
-    none = "无" if any(each.street for each in communities) else ""
+    streets = {each.code: each for each in places if each.tier is Tier.STREET}
+    communities = [each for each in places if each.tier is Tier.COMMUNITY]
+    rows: list[tuple[Place | None, ...]] = [
+        (streets.get(each.parent or ""), each, grid)
+        for each in communities
+        for grid in grids.get(each.code) or [None]
+    ]
+    parents = {each.parent for each in communities}
+    rows += [(each, None, None) for code, each in streets.items() if code not in parents]
     file = io.StringIO()
     writer = csv.writer(file, lineterminator="\r\n")
+    columns = ("street", "community", "grid", "community_number", "grid_number", "street_number")
     width = None if any(each.number for each in places) else len(("street", *LAYOUT.needed))
-    writer.writerow([LAYOUT.get_heading(name) for name in LAYOUT.columns][:width])
-    for each in communities:
-        for name, number in [(grid.name_zh, grid.number) for grid in grids.get(each.code, ())] or [
-            ("", None)
-        ]:
-            row = (each.street or none, each.name_zh, name, format_cell(each.number), format_cell(number))
-            writer.writerow(row[:width])
+    writer.writerow([LAYOUT.get_heading(name) for name in columns][:width])
+    for street, community, grid in rows:
+        names = [each.name_zh if each else "" for each in (street, community, grid)]
+        numbers = [format_cell(each.number if each else None) for each in (community, grid, street)]
+        writer.writerow([names[0] or ("无" if streets else ""), *names[1:], *numbers][:width])
     return file.getvalue()

@@ -193,21 +193,21 @@ class Draft:
     def _check_names(self, new: Definition) -> None:
         """Check that the names are printable and of valid length. Raises: InvalidReference."""
         names = [getattr(new, name, "-") for name in ("name_zh", "name_en")]
-        names.append(getattr(new, "street", None) or "-")
         if not all(is_printable_line(each, _MAX_NAME_LENGTH) for each in names):
             raise InvalidReference.from_error(
                 ReferenceDataError(new.code, "unfit_name", longest=_MAX_NAME_LENGTH)
             )
 
     def _check_renamed(self, changed: list[Place]) -> None:
-        """Check that no renamed place has the name of another place with the same parent.
+        """Check that no renamed or moved place has the name of another place with the same parent.
 
         Raises: InvalidReference.
         """
         renamed = [
             each
             for each in changed
-            if (old := self.find_previous(ReferenceKind.PLACE, each.code)) and old.name_zh != each.name_zh
+            if (old := self.find_previous(ReferenceKind.PLACE, each.code))
+            and (old.name_zh != each.name_zh or (each.tier is Tier.COMMUNITY and old.parent != each.parent))
         ]
         if not renamed:
             return
@@ -218,7 +218,7 @@ class Draft:
                 raise InvalidReference.from_error(ReferenceDataError(each.name_zh, "name_taken"))
 
     def _check_numbers(self, changed: Iterable[Definition]) -> None:
-        """Check that no two departments, communities or grids share a number. Raises: InvalidReference."""
+        """Check that no two departments, or places of one tier, share a number. Raises: InvalidReference."""
         new = {each.code: each for each in changed if isinstance(each, Department | Place)}
         if not any(each.number for each in new.values()):
             return

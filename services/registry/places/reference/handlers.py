@@ -21,7 +21,6 @@ from chassis.yielding import iter_yielding
 from contracts.registry.commands import reference as asks
 from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.events import Tier
-from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import (
     CalendarView,
     ChangedDay,
@@ -54,6 +53,7 @@ from services.registry.places.reference.category_sheets.loading import CATEGORY_
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
 from services.registry.places.reference.faulty_rows import load_or_list_faults
+from services.registry.places.reference.listed_places import build_places
 from services.registry.places.reference.loaded import NOTHING, Loaded
 from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
@@ -61,22 +61,21 @@ from services.registry.places.reference.sheets import SheetKind, load_sheet
 from services.registry.places.reference.tables import (
     has_codes,
     has_positions,
+    iter_in_named_streets,
     parse_definitions,
     read_reference_table,
 )
 
 # The tiers whose places people add and find by name.
-_NAMED = (Tier.COMMUNITY, Tier.GRID)
+_NAMED = (Tier.STREET, Tier.COMMUNITY, Tier.GRID)
 
 
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a place. Raises: Forbidden, Invalid, InvalidReference."""
     draft = _start_draft(uow, command.on)
-    places = draft.list_definitions(Place)
-    changed = _save_place(command, draft, places, uow)
-    if command.street is not msgspec.UNSET:
-        saved = Draft(uow, command.on).find_previous(ReferenceKind.PLACE, changed.code)
-        unit_files.move_to_street_offices(places, [saved], uow, on=command.on)
+    changed = _save_place(command, draft, draft.list_definitions(Place), uow)
+    if command.tier is Tier.STREET:
+        unit_files.give_streets_to_offices([changed.code], uow, on=command.on)
     return changed
 
 
@@ -101,21 +100,21 @@ def _save_place(
 
 
 def _build_place(command: asks.DefinePlace, tree: Tree, places: Mapping[str, Place]) -> Place:
-    """Return a community or grid under the next free code. Raises: Invalid, ReferenceDataError."""
+    """Return a street, community or grid under the next free code. Raises: Invalid, ReferenceDataError."""
     name = (command.name_zh or "").strip()
     if not name or command.tier not in _NAMED:
         raise Invalid("a new one needs this", field="code" if name else "name_zh")
     district = tree.require_district(name)
-    parent = district if command.tier is Tier.COMMUNITY else places.get(command.parent or "")
+    parent = places.get(command.parent) if command.parent else district
     if parent is None or parent.tier not in ABOVE[command.tier]:
         raise Invalid("a new one needs this", field="parent")
-    if tree.find_by_name(parent, name):
+    if tree.find_by_name(command.tier, parent, name):
         raise ReferenceDataError(name, "name_taken")
-    return tree.add(parent, name)
+    return tree.add(command.tier, parent, name)
 
 
 def remove_place(command: asks.RemovePlace, uow: UnitOfWork) -> ReferenceChanges:
-    """End a community or grid that has no buildings, or an empty building.
+    """End an empty street, a community or grid that has no buildings, or an empty building.
 
     Raises: Forbidden, NotFound, InvalidReference.
     """
@@ -136,10 +135,12 @@ def remove_place(command: asks.RemovePlace, uow: UnitOfWork) -> ReferenceChanges
 
 
 def _list_empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
-    """Return the grids of a community; for a grid, return an empty list.
+    """Return the grids of a community; for a street or a grid, return an empty list.
 
-    Raises: ReferenceDataError if the place or one of its grids contains a building.
+    Raises: ReferenceDataError if the place contains a community or a building.
     """
+    if any(each.tier is Tier.COMMUNITY and each.parent == place.code for each in places.values()):
+        raise ReferenceDataError(place.name_zh, "has_communities")
     grids = [each for each in places.values() if each.tier is Tier.GRID and each.parent == place.code]
     ending = {each.code for each in (place, *grids)}
     if any(each.tier is Tier.BUILDING and each.parent in ending for each in places.values()):
@@ -260,8 +261,8 @@ def _load_table(
     except InvalidReference as refusal:
         rows = {key: row for each, row in found for key in (getattr(each, "name_zh", ""), each.code)}
         raise refusal.add_row(rows.get(str(refusal.fields["item"]))) from None
-    saved_places = (each for each, _ in found if isinstance(each, Place))
-    items += tuple(unit_files.move_to_street_offices(draft.list_definitions(Place), saved_places, uow, on=on))
+    streets = [each.code for each, _ in found if isinstance(each, Place) and each.tier is Tier.STREET]
+    items += tuple(unit_files.give_streets_to_offices(streets, uow, on=on))
     unused = () if has_codes(table) else communities.list_unused_columns(table)
     return Loaded(items, replace(NOTHING, unused_columns=unused))
 
@@ -269,8 +270,8 @@ def _load_table(
 def _parse_rows(table: Table, draft: Draft, *, on: date, progress: Progress) -> list[tuple[Definition, int]]:
     """Return what a table defines, each with its row. Raises: ReferenceDataError."""
     if not has_codes(table):
-        entries = progress(ImportState.CHECKING, list(iter_yielding(communities.parse_entries(table))))
-        return list(communities.build_places(entries, Tree(draft.list_definitions(Place), on)).items())
+        entries = list(iter_yielding(communities.parse_entries(table)))
+        return list(build_places(entries, Tree(draft.list_definitions(Place), on), progress).items())
     departments = draft.list_definitions(Department).values()
     found = parse_definitions(
         table,
@@ -280,7 +281,12 @@ def _parse_rows(table: Table, draft: Draft, *, on: date, progress: Progress) -> 
         categories=draft.list_definitions(Category),
         progress=progress,
     )
-    return [(each, row) for row, each in found.items()]
+    if not any(column.name == "street" for column in table.columns):
+        return [(each, row) for row, each in found.items()]
+    places = draft.list_definitions(Place) | {
+        each.code: each for each in found.values() if isinstance(each, Place)
+    }
+    return list(iter_in_named_streets(table, found, Tree(places, on)))
 
 
 @contextmanager

@@ -25,6 +25,7 @@ from contracts.vocabulary import Role
 from services.registry.places.organisation.repository import (
     list_all_categories,
     list_all_departments,
+    list_areas,
     list_places_on,
 )
 from services.registry.places.organisation.version import Definition, list_version_changes
@@ -72,15 +73,11 @@ def export_reference(database: Database, principal: Principal, query: ExportRefe
 
 
 def export_communities(database: Database, principal: Principal, _query: ExportCommunities) -> ReferenceTable:
-    """Return the current communities and grids by name as CSV. Raises: Forbidden."""
+    """Return the current streets, communities and grids by name as CSV. Raises: Forbidden."""
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.reading() as connection:
-        places = [
-            each
-            for tier in (Tier.COMMUNITY, Tier.GRID)
-            for each in list_places_on(connection, None, parent=None, tier=tier, ended=False)
-        ]
+        places = list_areas(connection)
     return ReferenceTable(content=communities.format_csv(places))
 
 

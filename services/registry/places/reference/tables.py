@@ -7,9 +7,11 @@ anything else is a place's.
 import csv
 import io
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from datetime import date
 from typing import Any
+
+from msgspec.structs import replace
 
 from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
@@ -26,9 +28,10 @@ from services.registry.places import reference_data
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
-from services.registry.places.organisation.names import normalise_street_name
+from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
 from services.registry.places.reference import communities
+from services.registry.places.reference.adding import Tree
 from services.registry.places.reference.category_rows import (
     HEADINGS,
     SHORT_CODE,
@@ -46,7 +49,7 @@ _POSITION = ("longitude_deg", "latitude_deg")
 _MAX_COORDINATE = 100_000_000
 _CATEGORY = ("parent", "zh", "en", "kind", "dept", "urgency", "limit", "small", "photos")
 COLUMNS: dict[ReferenceKind, tuple[str, ...]] = {
-    ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "street", "number"),
+    ReferenceKind.PLACE: ("code", *_PLACE, *_POSITION, "number"),
     ReferenceKind.DEPARTMENT: ("code", "zh", "en", "former", "number"),
     ReferenceKind.CATEGORY: ("code", *_CATEGORY, "valid_from", "valid_to", *HEADINGS),
 }
@@ -219,6 +222,27 @@ def parse_definitions(
     return found
 
 
+def iter_in_named_streets(
+    table: Table, found: Mapping[int, Definition], tree: Tree
+) -> Iterator[tuple[Definition, int]]:
+    """Yield each row's definition with its row; a community lies in the street that the row names.
+
+    A street that does not exist yet is yielded too. Raises: ReferenceDataError.
+    """
+    for line in table.lines:
+        row, each = line.number, found[line.number]
+        if isinstance(each, Place) and each.tier is Tier.COMMUNITY and (name := line.text("street")):
+            district = tree.require_district(each.name_zh)
+            known = tree.find_by_name(Tier.STREET, district, name)
+            if len(known) > 1:
+                raise ReferenceDataError(f"row {row}", "several_named", name=name)
+            if not known:
+                known = [replace(tree.add(Tier.STREET, district, name), valid_from=district.valid_from)]
+                yield known[0], row
+            each = replace(each, parent=known[0].code)
+        yield each, row
+
+
 def format_csv(kind: ReferenceKind, definitions: Iterable[Definition]) -> str:
     """Return definitions as CSV, which can be changed in a spreadsheet and loaded again."""
     file = io.StringIO()
@@ -321,8 +345,8 @@ def _normalise_cell(column: str, text: str) -> str:
         text = _WORDS[column].get(text, text)
     if column in ("code", "parent", "successor"):
         return _parse_code(text)[1] if text else ""
-    if column in ("zh", "en", "former", "street"):
-        return normalise_street_name(text) if column == "street" else normalise_name(text)
+    if column in ("zh", "en", "former"):
+        return normalise_name(text)
     if column in _POSITION:
         return _normalise_coordinate(text) if text else ""
     plain = compact(text)

@@ -1,6 +1,6 @@
-"""Stores what a list of units adds and changes, and keeps street offices with their communities."""
+"""Stores what a list of units adds and changes, and gives street offices their streets."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection
 from datetime import date
 
 from msgspec.structs import replace
@@ -11,11 +11,12 @@ from chassis.refusal import Invalid
 from chassis.tables.reader import Table
 from contracts.registry.commands.reference import LoadReference
 from contracts.registry.events import Tier
+from contracts.registry.remits import RemitKind
 from contracts.registry.views.reference import ReferenceChange, ReferenceSheet
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
-from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.street_offices import follow_streets
+from services.registry.places.organisation.place import UNITS, Place
+from services.registry.places.organisation.street_offices import list_own_streets
 from services.registry.places.reference import units
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.loaded import NOTHING, Loaded
@@ -38,7 +39,7 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
     supervisors = {each.remit.supervisor for each in departments.values() if each.remit}
     known = units.Known(
         departments,
-        communities=[each for each in places if each.tier is Tier.COMMUNITY and each.exists_on(on)],
+        places=[each for each in places if each.tier in UNITS and each.exists_on(on)],
         district_name=next((each.name_zh for each in places if each.tier is Tier.DISTRICT), ""),
         district_wide={*filter(None, leads), *supervisors},
     )
@@ -57,14 +58,15 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
 SHEET = SheetKind(ReferenceSheet.UNITS, units.LAYOUT, units.fits, load)
 
 
-def move_to_street_offices(
-    before: Mapping[str, Place], changed: Iterable[Place], uow: UnitOfWork, *, on: date
-) -> list[ReferenceChange]:
-    """Give each community that has got another street to that street's office."""
-    communities = [each for each in changed if each.tier is Tier.COMMUNITY]
-    if not communities:
+def give_streets_to_offices(codes: Collection[str], uow: UnitOfWork, *, on: date) -> list[ReferenceChange]:
+    """Give each of these streets to the office of its name, if that has no place yet."""
+    if not codes:
         return []
     draft = Draft(uow, max(on, to_local_day(uow.now)))
+    streets = [each for each in draft.list_definitions(Place).values() if each.code in codes]
     return draft.save_departments(
-        follow_streets(draft.list_definitions(Department).values(), before, communities)
+        replace(each, remit=replace(remit, places=own))
+        for each in draft.list_definitions(Department).values()
+        if (remit := each.remit) and remit.kind is RemitKind.STREET and not (remit.places or each.removed)
+        if (own := list_own_streets(each.name_zh, streets))
     )

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
@@ -15,6 +15,7 @@ from chassis.tables.matching import Match
 from chassis.tables.own_numbers import is_own_number, normalise_own_number
 from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
+from contracts.registry.events import Tier
 from contracts.registry.remits import Remit, RemitKind
 from contracts.registry.views.units import SkipReason, UnitRow, UnitVerdict
 from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
@@ -30,7 +31,7 @@ from services.registry.places.organisation.names import (
     parse_community_unit,
 )
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.street_offices import find_street
+from services.registry.places.organisation.street_offices import list_own_streets
 from services.wording import is_printable_line
 
 _UNIT = ("单位", "部门", "机构", "处置单位", "处置部门", "承办单位", "承办部门", "责任单位")
@@ -62,7 +63,8 @@ class Known(NamedTuple):
     """What the district has already. `district_wide` are the departments that cannot become local."""
 
     departments: Mapping[str, Department]
-    communities: Collection[Place]
+    # The streets and communities.
+    places: Sequence[Place]
     district_name: str = ""
     district_wide: Collection[str] = ()
 
@@ -187,7 +189,7 @@ def _split_off_communities(units: list[_Unit], known: Known) -> tuple[list[_Unit
     A community's work goes to its own staff, so a department of its name would get none. The form of the name
     decides, because the communities may be imported later.
     """
-    names, others, rows = PlaceNames(known.communities), [], []
+    names, others, rows = PlaceNames(known.places), [], []
     active = {compact(each.name_zh): each.name_zh for each in known.departments.values() if not each.removed}
     for unit in units:
         written = _BRACKET.sub("", unit.name)
@@ -239,10 +241,13 @@ def _read_line(line: Line) -> _Unit | None:
     name = normalise_name(line.text("unit") or "").replace("(", "（").replace(")", "）")
     if not any(map(str.isalnum, name)):
         return None
-    street = line.text("street")
+    street = normalise_street_name(line.text("street") or "")
+    # It becomes part of the unit's name, by which the next import finds the unit again.
+    if not (street.endswith(("街道", "镇", "乡")) or street.isascii()):
+        street += "街道"
     return _Unit(
         number=normalise_own_number(line.text("number") or "") or None,
-        street=street and normalise_street_name(street),
+        street=street or None,
         supervisor=line.text("supervisor"),
         rows=[line.number],
         spellings=Counter([name[: 2 * MAX_NAME_LENGTH]]),
@@ -353,18 +358,17 @@ def _build_department(
 def _add_remit(
     new: Department, unit: _Unit, departments: Mapping[str, Department], known: Known
 ) -> Department:
-    """Give a street office without places its communities. Raises: _UnknownSupervisorError."""
-    streets = {each.street for each in known.communities}
-    street = find_street(unit.name, streets)
-    if street is None or new.code in known.district_wide:
+    """Give a street office without places its street. Raises: _UnknownSupervisorError."""
+    streets = [each for each in known.places if each.tier is Tier.STREET]
+    own = list_own_streets(unit.name, streets)
+    if own is None or new.code in known.district_wide:
         return new
     remit = new.remit or Remit(kind=RemitKind.STREET, supervisor=_CENTRE, places=(), categories=())
     if unit.supervisor:
         bureau = find_department(unit.supervisor, departments.values())
-        if bureau is None or not _is_bureau(bureau) or find_street(bureau.name_zh, streets):
+        if bureau is None or not _is_bureau(bureau) or list_own_streets(bureau.name_zh, streets) is not None:
             raise _UnknownSupervisorError
         remit = replace(remit, supervisor=bureau.code)
-    own = tuple(sorted(each.code for each in known.communities if each.street == street))
     return replace(new, remit=replace(remit, places=remit.places or own))
 
 

@@ -34,7 +34,8 @@ AND (p.valid_to IS NULL OR ((SELECT cell_now()) AT TIME ZONE 'Asia/Shanghai')::d
 # Most places are households, and nothing lies below those.
 _HOMES = sa.text(f"""
 WITH RECURSIVE below AS (
-    SELECT code, tier, name_zh, name_en, {_MATCHES} AS matches FROM place p WHERE code = :place
+    SELECT code, tier, name_zh, name_en, {_MATCHES} AS matches FROM place p
+    WHERE code = :place AND tier <> 'street'
     UNION ALL SELECT p.code, p.tier, p.name_zh, p.name_en, {_MATCHES}
     FROM place p JOIN below ON p.parent = below.code
     WHERE below.tier <> 'household' AND NOT (below.matches AND :outermost)

@@ -44,7 +44,7 @@ SELECT place_above(place, 'community') FROM (
 """)
 _COLUMN_WITHIN = """
 WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = :place
+    SELECT code FROM place WHERE code = :place AND tier <> 'street'
     UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
 )
 SELECT person_id, {column} FROM person WHERE {column} IS NOT NULL AND person_id IN (

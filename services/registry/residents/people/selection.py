@@ -25,7 +25,7 @@ WITH RECURSIVE below AS (
     SELECT code, tier, place_above(code, 'grid') AS grid,
            CAST(:place AS text) IS NULL
            OR place_above(code, (SELECT tier FROM place WHERE code = :place)) = :place AS is_wanted
-    FROM place WHERE code = ANY(:within)
+    FROM place WHERE code = ANY(:within) AND tier <> 'street'
     UNION ALL
     SELECT p.code, p.tier, CASE WHEN p.tier = 'grid' THEN p.code ELSE grid END, is_wanted OR p.code = :place
     FROM below, LATERAL (SELECT code, tier FROM place WHERE parent = below.code OFFSET 0) p

@@ -64,7 +64,7 @@ _OWNERSHIPS = sa.text(
 
 _PAGE = sa.text("""
 WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = :place
+    SELECT code FROM place WHERE code = :place AND tier <> 'street'
     UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
 )
 SELECT u.unit_id, u.code, u.place, u.use, u.area_hundredths_m2

@@ -1,10 +1,11 @@
-"""Cases are listed and counted by the street office that their community belongs to."""
+"""Cases are listed by the street that they lie in."""
 
 import pytest
 from msgspec.structs import replace
 
 from chassis.refusal import Invalid
 from contracts.intake.queries import ListCases
+from contracts.registry.events import Tier
 from services.intake.case.queries.cases import list_cases
 from tests.integration.intake.district import DISPATCHER, places, reported
 from tests.integration.intake.figures.test_figures import PERIOD, found
@@ -19,12 +20,15 @@ def listed(intake, **asked):
     return {each.case_id for each in list_cases(intake.database, DISPATCHER, ListCases(**asked)).items}
 
 
-def test_a_street_office_has_the_cases_and_figures_of_its_communities(intake):
-    first, second = (reported(intake, grid=each).case_id for each in ("c01-g01", "c02-g01"))
-    redefine(intake, "c01", street="城关街道")
-    assert listed(intake, street="城关街道") == {first}
-    redefine(intake, "c02", street="城关街道")
-    assert listed(intake, street="城关街道") == listed(intake, street="城关街道", q="路灯") == {first, second}
+def test_a_street_has_its_own_cases_and_those_of_its_communities(intake):
+    street = replace(dict(places())["place:c01"], code="s01", tier=Tier.STREET, name_zh="城关街道")
+    intake.tell("registry", ("place:s01", street))
+    first, second, own = (reported(intake, grid=each).case_id for each in ("c01-g01", "c02-g01", "s01"))
+    redefine(intake, "c01", parent="s01")
+    assert listed(intake, street="s01") == listed(intake, street="城关街道") == {first, own}
+    assert listed(intake, street="c01") == set()
+    redefine(intake, "c02", parent="s01")
+    assert listed(intake, street="s01") == listed(intake, street="s01", q="路灯") == {first, second, own}
     with pytest.raises(Invalid):
         listed(intake, street="\0")
 

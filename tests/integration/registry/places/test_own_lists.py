@@ -62,7 +62,7 @@ def by_number(database):
 
 def places(database):
     with database.reading() as connection:
-        tiers = (Tier.COMMUNITY, Tier.GRID)
+        tiers = (Tier.STREET, Tier.COMMUNITY, Tier.GRID)
         return [
             p for tier in tiers for p in list_places_on(connection, None, parent=None, tier=tier, ended=False)
         ]
@@ -125,18 +125,14 @@ def test_faulty_rows_are_listed_and_left_out(staffed):
 
 
 @pytest.mark.parametrize("sheets", [(UNITS, COMMUNITIES), (COMMUNITIES, UNITS)])
-def test_a_street_office_has_its_streets_communities_whichever_list_comes_first(staffed, sheets):
+def test_a_street_office_has_its_street_whichever_list_comes_first(staffed, sheets):
     for each in sheets:
         load(staffed, each)
-    first, second = place(staffed, "柳林社区").code, place(staffed, "杏花社区").code
-    assert by_number(staffed)["40"].remit.places == (first,)
-    ask(staffed, DefinePlace, code=second, on=today(staffed), street="河西")
-    ask(staffed, DefinePlace, code=first, on=today(staffed), street="")
-    assert by_number(staffed)["40"].remit.places == (second,)
+    assert by_number(staffed)["40"].remit.places == (place(staffed, "河西街道").code,)
 
 
 def test_communities_without_grids_get_one_each_and_keep_their_codes(staffed):
-    assert len(load(staffed, COMMUNITIES)["items"]) == 4
+    assert len(load(staffed, COMMUNITIES)["items"]) == 6
     assert load(staffed, COMMUNITIES)["items"] == []
     community = place(staffed, "柳林社区")
     assert (community.number, place(staffed, "柳林社区第一网格").parent) == ("0071", community.code)
@@ -156,7 +152,7 @@ def test_communities_without_grids_get_one_each_and_keep_their_codes(staffed):
 
 
 def test_a_number_belongs_to_one_place_or_unit_only(staffed):
-    refused = load(staffed, "社区,网格,网格编码\n柳林,1,007101\n柳林,2,007101\n")["fields"]
+    refused = load(staffed, "社区,网格,网格编码\n柳林社区,1,007101\n柳林,2,007101\n")["fields"]
     assert (refused["why"], refused["row"], refused["other"]) == ("number_taken", 3, "柳林社区第一网格")
     load(staffed, UNITS)
     taken = ask(staffed, DefineDepartment, code="CGJ", on=today(staffed), number="0155")

@@ -34,7 +34,7 @@ from services.registry.residents.property.repository import units
 from tests.integration.registry.places.test_reference_changes import OPERATOR, TODAY, be_on, change
 from tests.support.messages import data_of, rows, sent
 
-LIST = "街道,社区,网格,电话\n城关,东凤,1,13800000001\n城关,东凤,2,\n,新华,1,\n".encode()
+LIST = "街道,社区,网格,电话\n城关街道,东凤社区,1,13800000001\n城关街道,东凤,2,\n,新华社区,1,\n".encode()
 HOME = """编码,层级,上级编码,中文名称,开始日期
 c01-g01-b01,楼栋,c01-g01,1号楼,1990-01-01
 c01-g01-b01-d1,单元,c01-g01-b01,1单元,1990-01-01
@@ -91,13 +91,14 @@ def test_a_list_is_checked_then_loaded_and_changes_nothing_a_second_time(empty):
     assert checked.outcome.unused_columns == ("电话",)
     assert (names(empty), len(sent(empty))) == ({}, 1)
     assert run(empty, LIST).outcome == checked.outcome
-    told = [(data_of(each)["code"], data_of(each).get("street")) for each in sent(empty)[1:]]
+    told = [(data_of(each)["code"], data_of(each)["parent"]) for each in sent(empty)[1:]]
     assert told == [
-        ("c01", "城关街道"),
-        ("c02", None),
-        ("c01-g01", None),
-        ("c01-g02", None),
-        ("c02-g01", None),
+        ("s01", "410102"),
+        ("c01", "s01"),
+        ("c02", "410102"),
+        ("c01-g01", "c01"),
+        ("c01-g02", "c01"),
+        ("c02-g01", "c02"),
     ]
     assert len(organisation.get_community(empty, GetCommunity(code="c02")).bodies) == 3
     template = queries.export_communities(empty, OPERATOR, ExportCommunities()).content.encode()
@@ -111,10 +112,10 @@ def test_homes_of_a_new_community_are_older_than_it(empty):
 
 
 def test_a_refused_file_changes_nothing_and_keeps_its_cause(empty):
-    refused = run(empty, LIST + "南湖,东凤,3,\n".encode())
+    refused = run(empty, LIST + "南湖,东?,3,\n".encode())
     assert (refused.state, refused.refusal.fields["why"], names(empty)) == (
         ImportState.REFUSED,
-        "two_streets",
+        "character_lost",
         {},
     )
 
@@ -144,7 +145,7 @@ def test_a_job_tells_its_progress_and_is_given_up_if_it_always_breaks_off(empty,
     with pytest.raises(ConnectionError):
         REFERENCE_JOBS.run_queued(empty)
     seen = jobs.get_job(empty, OPERATOR, query)
-    assert (seen.state, seen.rows) == (ImportState.WRITING, 5)
+    assert (seen.state, seen.rows) == (ImportState.WRITING, 6)
     for _ in range(MAX_ATTEMPTS - 1):
         with pytest.raises(ConnectionError):
             REFERENCE_JOBS.run_queued(empty)
@@ -154,17 +155,46 @@ def test_a_job_tells_its_progress_and_is_given_up_if_it_always_breaks_off(empty,
 
 def test_a_misspelt_community_is_renamed_with_its_grids_and_bodies(empty):
     run(empty, LIST)
-    do(empty, DefinePlace, code="c01", on=TODAY, name_zh="东风社区", street="")
+    do(empty, DefinePlace, code="c01", on=TODAY, name_zh="东风社区")
     found = {each.code: each for each in organisation.list_places(empty, ListPlaces())}
     assert (found["c01"].name_en, found["c01-g02"].name_en) == ("东风社区", "东风社区第二网格")
-    assert not found["c01"].street
     assert "东风社区党委" in [
         each.name_zh for each in organisation.get_community(empty, GetCommunity(code="c01")).bodies
     ]
 
 
+def test_a_street_is_added_renamed_and_removed_once_its_communities_have_moved(empty):
+    run(empty, LIST)
+    be_on(empty, later := date(2026, 3, 9))
+    code = do(empty, DefinePlace, on=later, tier=Tier.STREET, name_zh="北山乡人民政府").code
+    do(empty, DefinePlace, code="c01", on=later, parent=code)
+    do(empty, DefinePlace, code=code, on=later, name_zh="北山镇")
+    moved = organisation.list_places(empty, ListPlaces(parent=code))
+    assert [(each.code, each.street) for each in moved] == [("c01", "北山镇")]
+    with pytest.raises(Refusal, match="has communities"):
+        do(empty, RemovePlace, code=code)
+    do(empty, DefinePlace, code="c01", on=later, parent="410102")
+    do(empty, RemovePlace, code=code)
+    assert code not in names(empty)
+
+
+def test_namesakes_are_shown_with_their_streets_and_never_share_one(empty):
+    run(empty, "镇（街道）,村（社区）\n北山镇,王村\n北山镇,李村\n南湖乡,王村\n".encode())
+    found = {each.code: each.qualifier or None for each in organisation.list_places(empty, ListPlaces())}
+    assert [found[each] for each in ("c01", "c02", "c03", "c03-g01")] == ["北山镇", None, "南湖乡", "南湖乡"]
+    with pytest.raises(Refusal, match="exists already"):
+        do(empty, DefinePlace, code="c03", on=TODAY, parent="s01")
+
+
+def test_a_table_with_codes_may_name_a_communitys_street(empty):
+    run(empty, LIST)
+    run(empty, "编码,上级编码,街道\nc01,410102,城关街道\nc02,410102,南湖乡\n".encode())
+    found = organisation.list_places(empty, ListPlaces(tier=Tier.COMMUNITY))
+    assert [each.street for each in found] == ["城关街道", "南湖乡"]
+
+
 def test_a_place_is_added_by_its_name_once_and_removed_on_the_same_day(empty):
-    code = do(empty, DefinePlace, on=TODAY, tier=Tier.COMMUNITY, name_zh="东风").code
+    code = do(empty, DefinePlace, on=TODAY, tier=Tier.COMMUNITY, name_zh="东风社区").code
     grid = {"on": TODAY, "tier": Tier.GRID, "parent": code}
     do(empty, DefinePlace, **grid, name_zh="第一网格")
     with pytest.raises(Refusal, match="exists already"):

@@ -12,7 +12,7 @@ from contracts.registry.commands import updates
 from contracts.registry.commands.accounts import InviteAccount
 from contracts.registry.commands.cover import ArrangeCover, EndCover
 from contracts.registry.commands.facts import SetVacancy
-from contracts.registry.queries.lists import RevealResidentList
+from contracts.registry.queries.lists import CountResidents, RevealResidentList
 from contracts.registry.queries.privacy import GetOwnRecord
 from contracts.registry.queries.updates import (
     FindGridResidents,
@@ -26,7 +26,7 @@ from contracts.vocabulary import Role
 from services import retention
 from services.registry.accounts.repository import AccountStore
 from services.registry.care.rounds.directory import find_residents, reveal_phone
-from services.registry.lists.queries import reveal_list
+from services.registry.lists.queries import count_residents, reveal_list
 from services.registry.privacy.deletion import delete_person
 from services.registry.privacy.key_rotation import reseal
 from services.registry.privacy.own_data import get_own_record
@@ -174,13 +174,30 @@ def test_a_list_marks_those_who_are_reported_gone(estate, kind):
     assert not any(each.reported for each in resident_list(estate, ListColumn.NAME))
 
 
-def test_a_list_names_the_street_office(estate):
+def test_a_list_names_the_street_and_only_the_district_counts_by_it(estate):
     flower(estate)
-    execute(estate, "UPDATE place SET street = '城关街道' WHERE code = 'c02'")
+    execute(
+        estate,
+        "INSERT INTO place (code, tier, parent, name_zh, name_en, fictional, valid_from, emitted) "
+        "SELECT 's01', 'street', parent, '城关街道', '-', false, valid_from, 1 FROM place WHERE code = 'c02'",
+    )
+    execute(estate, "UPDATE place SET parent = 's01' WHERE code = 'c02'")
     try:
         assert resident_list(estate, ListColumn.STREET)[0].cells == ("城关街道",)
+        dispatcher = Principal(subject="centre", roles=frozenset({Role.DISPATCHER}))
+        of_office = Principal(subject="office", roles=frozenset({Role.CLERK}), scope={"community": "s01"})
+        of_street, of_community, own = (
+            count_residents(estate, who, CountResidents(filter=PeopleFilter(place=place))).total.people
+            for who, place in ((dispatcher, "s01"), (dispatcher, "c02"), (of_office, None))
+        )
+        assert (of_street, own) == (of_community, 0)
+        assert of_street > 0
     finally:
-        execute(estate, "UPDATE place SET street = NULL WHERE code = 'c02'")
+        execute(
+            estate,
+            "UPDATE place SET parent = (SELECT parent FROM place WHERE code = 's01') WHERE code = 'c02'",
+        )
+        execute(estate, "DELETE FROM place WHERE code = 's01'")
 
 
 def test_a_visit_to_the_bereaved_mentions_the_death(estate):

@@ -16,7 +16,7 @@ def test_a_district_with_a_unit_of_each_tier_is_a_tree() -> None:
 
 
 def test_every_tier_but_the_district_stands_below_another() -> None:
-    assert [tier for tier, above in ABOVE.items() if above is None] == [Tier.DISTRICT]
+    assert [tier for tier, above in ABOVE.items() if not above] == [Tier.DISTRICT]
     assert set(ABOVE) == set(Tier)
 
 
@@ -29,7 +29,7 @@ def test_only_doorways_and_households_are_kept_from_the_other_services(tier: Tie
 @pytest.mark.parametrize("above", list(Tier))
 def test_a_unit_stands_below_the_tier_above_it_and_no_other(tier: Tier, above: Tier) -> None:
     places = [*a_tree(), a_place(tier, code="x1", parent=a_place(above).code)]
-    if ABOVE[tier] is above:
+    if above in ABOVE[tier]:
         check_tree(places)
     else:
         with pytest.raises(MisplacedError, match="x1 needs a"):

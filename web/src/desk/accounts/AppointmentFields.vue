@@ -7,7 +7,7 @@ import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
 import { nameOf } from '../../words/words'
 import { t } from '../words'
-import { communities, departments, grids, PLACE_KIND_BY_ROLE, formatRoles } from './staff'
+import { communities, departments, grids, PLACE_KIND_BY_ROLE, formatRoles, streets } from './staff'
 
 /** The fields of one appointment: role, place and period. */
 const appointment = defineModel<AppointmentGiven>({ required: true })
@@ -70,7 +70,9 @@ const departmentItems = computed(() => toDepartmentItems(departments.value.filte
         </optgroup>
       </template>
       <template v-else>
-        <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        <option v-for="each in [...communities, ...streets]" :key="each.code" :value="each.code">
+          {{ nameOf(each) }}
+        </option>
       </template>
     </SelectField>
     <TextField v-else :model-value="t.district" :label="t.scopes.district!" disabled />

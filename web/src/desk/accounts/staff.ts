@@ -16,6 +16,7 @@ import { t } from '../words'
 const PAGE_SIZE = 100
 
 export const staff = shallowRef<StaffAccount[] | null>(null)
+export const streets = shallowRef<PlaceView[]>([])
 export const communities = shallowRef<PlaceView[]>([])
 export const grids = shallowRef<PlaceView[]>([])
 export const departments = shallowRef<DepartmentView[]>([])
@@ -49,14 +50,16 @@ export const ACCOUNT_FILTERS: Record<AccountFilter, (account: StaffAccount) => b
   notDelivered: ({ mail }) => mail === 'failed' || mail === 'unknown',
 }
 
-/** Load communities, grids and departments. They are cached unless `reload` is set. */
+/** Load streets, communities, grids and departments. They are cached unless `reload` is set. */
 export async function loadPlaces({ reload = false } = {}): Promise<void> {
   if (departments.value.length && !reload) return
-  const [communityPage, gridPage, departmentPage] = await Promise.all([
+  const [streetPage, communityPage, gridPage, departmentPage] = await Promise.all([
+    api.get(url('/reference/places', { tier: 'street' })),
     api.get(url('/reference/places', { tier: 'community' })),
     api.get(url('/reference/places', { tier: 'grid' })),
     api.get('/reference/departments'),
   ])
+  streets.value = streetPage.items
   communities.value = communityPage.items
   grids.value = gridPage.items
   departments.value = departmentPage.items
@@ -71,7 +74,10 @@ export const PLACE_KIND_BY_ROLE: Record<string, 'grid' | 'community' | 'departme
 }
 
 const placesByCode = computed(
-  () => new Map([...communities.value, ...grids.value, ...departments.value].map(each => [each.code, each])),
+  () =>
+    new Map(
+      [...streets.value, ...communities.value, ...grids.value, ...departments.value].map(each => [each.code, each]),
+    ),
 )
 
 type Workplace = { community?: string | null; grid?: string | null; department?: string | null }

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useQuery } from '../../api/query'
-import { communities, departments, streets } from '../../district/names'
+import { communities, departments, findStreet, streets } from '../../district/names'
 import CategoryField from '../../pickers/CategoryField.vue'
 import FindField from '../../pickers/FindField.vue'
 import { toDepartmentItems } from '../../pickers/items'
@@ -26,13 +26,18 @@ const toLabelOptions = (offered: string[] = [], chosen = '') =>
   [...new Set([...offered, chosen])].filter(Boolean).map(label => ({ value: label, label }))
 
 const dropdowns = computed(() => {
-  const { street, community, grid } = filters.value
+  const { community, grid } = filters.value
+  const street = findStreet(filters.value.street)?.code
   const grids = places.value.filter(place => place.code === grid || (place.parent === community && isOffered(place)))
-  const streetCommunities = communities.value.filter(item => !street || item.street === street)
+  const streetCommunities = communities.value.filter(item => !street || item.parent === street)
+  // A saved filter may have the street's name in place of its code.
+  const streetOptions = toOptions(streets.value).map(each =>
+    each.value === street ? { ...each, value: filters.value.street! } : each,
+  )
   const all: { name: keyof TableFilters; label: string; options: Options<string> }[] = [
     { name: 'state', label: t.columns.step, options: props.atTriage ? [] : words.states },
     { name: 'due', label: t.columns.due, options: props.atTriage ? [] : t.due },
-    { name: 'street', label: t.street, options: streets.value.map(name => ({ value: name, label: name })) },
+    { name: 'street', label: t.street, options: streetOptions },
     { name: 'community', label: t.columns.community, options: toOptions(streetCommunities) },
     { name: 'grid', label: t.columns.grid, options: community || grid ? toOptions(grids) : [] },
     { name: 'source', label: t.source, options: toLabelOptions(labels?.value?.sources, filters.value.source) },

@@ -39,14 +39,14 @@ const form = useForm({
 })
 const { values } = form
 
-const placeQueries = (['community', 'grid', 'building'] as const).map(tier =>
+const placeQueries = (['street', 'community', 'grid', 'building'] as const).map(tier =>
   useQuery(() => url('/reference/places', { tier, ended: true })),
 )
 const placeItems = computed(() => {
   const all = placeQueries.flatMap(query => query.data.value?.items ?? [])
   const byCode = new Map(all.map(each => [each.code, each]))
   return all
-    .filter(each => (isOffered(each) && !each.street_office) || values.places.includes(each.code))
+    .filter(each => isOffered(each) || values.places.includes(each.code))
     .map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(byCode.get(each.parent ?? '')) }))
 })
 const loadError = computed(() => placeQueries.map(query => query.error.value).find(Boolean))

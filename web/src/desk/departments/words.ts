@@ -1,6 +1,6 @@
 import { bilingual } from '../../words/words'
 
-export const STREET_NAME = /街道|办事处/
+export const STREET_NAME = /街道|办事处|[镇乡](人民)?政府/
 
 const zh = {
   title: '部门管理',
@@ -39,7 +39,7 @@ const zh = {
   newUnitsHow: '新单位马上可以在浏览器里接单，请为它们开通经办人的账号。',
   writtenAs: (names: string[]): string => `名单上写作：${names.join('、')}`,
   streetOffice: (places: number, supervisor: string): string =>
-    `街道办事处，${places ? `负责${places}处区域` : '导入它的社区后自动负责这些社区'}，主管部门是${supervisor}。`,
+    `街道办事处，${places ? `负责${places}处区域` : '导入它的街道（镇）后自动负责该区域'}，主管部门是${supervisor}。`,
   skipReasons: {
     no_name: '没有单位名称。',
     unfit_name: '名称不完整或太长，请重新填写。',
@@ -125,7 +125,7 @@ const en: typeof zh = {
   newUnitsHow: 'New units take orders in the browser at once. Open accounts for their officers.',
   writtenAs: names => `Written in the list as ${names.join(', ')}`,
   streetOffice: (places, supervisor) =>
-    `A street office under ${supervisor}. ${places ? `Places: ${places}.` : 'It gets its communities when they are imported.'}`,
+    `A street office under ${supervisor}. ${places ? `Places: ${places}.` : 'It gets its street when that is imported.'}`,
   skipReasons: {
     no_name: 'There is no name.',
     unfit_name: 'The name is damaged or too long; type it again.',

@@ -86,7 +86,7 @@ function onStandInSaved(message: string) {
         <SearchField ref="searchField" v-model="searchText" :label="t.find" is-local />
         <select v-model="selectedArea" class="input" :aria-label="t.every">
           <option value="">{{ t.every }}</option>
-          <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
+          <option v-for="each in streets" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
           <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <label class="tick">

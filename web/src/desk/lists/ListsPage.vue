@@ -1,21 +1,36 @@
 <script setup lang="ts">
-import { nameOfCode } from '../../district/names'
+import { ref, watch } from 'vue'
+import { nameOfCode, streets } from '../../district/names'
 import PageLayout from '../../ui/layout/PageLayout.vue'
+import { account } from '../../session/session'
+import { nameOf } from '../../words/words'
 import CommunityPicker from '../people/CommunityPicker.vue'
 import { canSeeFacts } from '../people/register'
 import CommunityCounts from './CommunityCounts.vue'
 import ResidentTable from './ResidentTable.vue'
+import { t } from './words'
 
 /** 人数和名单: the service centre's lists of residents, and the numbers that everybody else gets. */
 const community = defineModel<string>('community', { required: true })
+/** If a street is chosen, the numbers are those of all its communities. */
+const street = ref('')
+watch(community, () => (street.value = ''))
 </script>
 
 <template>
   <PageLayout v-if="canSeeFacts()">
     <ResidentTable :title="nameOfCode(community)" :within="[community]" />
   </PageLayout>
-  <PageLayout v-else :heading="nameOfCode(community)">
-    <template #buttons><CommunityPicker v-model="community" /></template>
-    <CommunityCounts :key="community" :community="community" />
+  <PageLayout v-else :heading="nameOfCode(street || community)">
+    <template #buttons>
+      <div v-if="streets.length && !account?.community">
+        <select v-model="street" class="input" :aria-label="t.wholeStreet">
+          <option value="">{{ t.wholeStreet }}</option>
+          <option v-for="each in streets" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        </select>
+      </div>
+      <CommunityPicker v-model="community" />
+    </template>
+    <CommunityCounts :key="street || community" :community="street || community" />
   </PageLayout>
 </template>

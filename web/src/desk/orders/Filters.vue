@@ -5,7 +5,7 @@ import { api } from '../../api/client'
 import { afterPageLoads } from '../../api/query'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
-import { communities, readNames, streets } from '../../district/names'
+import { communities, findStreet, readNames, streets } from '../../district/names'
 import { isOffered } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -39,7 +39,7 @@ const deleting = useAction({ concurrent: true })
 const savedFilters = ref<SavedFilter[]>([])
 
 const placeOptions = computed(() =>
-  communities.value.filter(each => isOffered(each) && (!street.value || each.street === street.value)),
+  communities.value.filter(each => isOffered(each) && (!street.value || each.parent === street.value)),
 )
 const currentFilter = computed(() => ({
   ...(props.views[view.value] ?? props.views[defaultView]!).parameters,
@@ -74,7 +74,7 @@ const selectedOption = computed({
 
 function applyFilter(filter: SavedFilter) {
   const { community: savedPlace, street: savedStreet, category: savedCategory, ...rest } = filter.parameters
-  street.value = savedStreet ?? ''
+  street.value = findStreet(savedStreet)?.code ?? savedStreet ?? ''
   place.value = savedPlace ?? ''
   category.value = savedCategory ?? ''
   view.value = Object.keys(props.views).find(key => isSameFilter(props.views[key]!.parameters, rest)) ?? defaultView
@@ -110,7 +110,7 @@ function clear() {
           @change="place = ''"
         >
           <option value="">{{ t.everyStreet }}</option>
-          <option v-for="each in streets" :key="each" :value="each">{{ each }}</option>
+          <option v-for="each in streets" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
         </select>
         <select v-model="place" class="input" :aria-label="t.community">
           <option value="">{{ t.everyCommunity }}</option>

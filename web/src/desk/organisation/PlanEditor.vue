@@ -5,7 +5,7 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import { localDay } from '../../time/calendar'
 import { words } from '../../words/words'
-import { toPlanFields } from './plan'
+import { isUnit, toPlanFields } from './plan'
 import PlanForm from './PlanForm.vue'
 
 /** Loads the data for `PlanForm`. An empty `id` starts a new plan. */
@@ -21,14 +21,16 @@ const load = () =>
       api.get('/organisation/staff'),
       api.get('/directory'),
       id ? api.get(url('/reorganisations/{reorganisation_id}/file', { reorganisation_id: id })) : null,
-      ...(['community', 'grid', 'building'] as const).map(tier => api.get(url('/reference/places', { tier }))),
+      ...(['street', 'community', 'grid', 'building'] as const).map(tier =>
+        api.get(url('/reference/places', { tier })),
+      ),
     ])
     const places = tiers.flatMap(({ items }) => items)
     const { moved = [], ended = [], renamed = [] } = file?.plan ?? {}
     const changedPlaces = [...moved, ...ended, ...renamed].map(({ place }) => place)
     const findCommunity = (code: string): string => {
       const place = places.find(each => each.code === code)
-      return place && place.tier !== 'community' ? findCommunity(place.parent!) : code
+      return place && !isUnit(place) ? findCommunity(place.parent!) : code
     }
     const existingUnits = file?.public.effects?.units.filter(unit => unit.before) ?? []
     const units = [...new Set([...changedPlaces.map(findCommunity), ...existingUnits.map(unit => unit.code)])].sort()

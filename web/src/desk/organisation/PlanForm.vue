@@ -9,7 +9,7 @@ import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
-import { COMMUNITY, OFFICE, toPlanRequest, type PlanFields } from './plan'
+import { COMMUNITY, isUnit, OFFICE, toPlanRequest, type PlanFields } from './plan'
 import PlanUnit from './PlanUnit.vue'
 import { t } from './words'
 
@@ -44,9 +44,7 @@ const destinationGrids = computed(() =>
     ...places.filter(each => each.tier === 'grid' && plan.units.includes(each.parent!) && survives(each)),
   ].map(toOption),
 )
-const addableUnits = computed(() =>
-  places.filter(({ tier, code }) => tier === 'community' && !plan.units.includes(code)),
-)
+const addableUnits = computed(() => places.filter(each => isUnit(each) && !plan.units.includes(each.code)))
 
 function addUnit({ target }: Event) {
   const select = target as HTMLSelectElement

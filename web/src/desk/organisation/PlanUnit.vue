@@ -7,7 +7,7 @@ import type { Option } from '../../forms/field'
 import TextField from '../../forms/TextField.vue'
 import { nameOf } from '../../words/words'
 import DestinationSelect from './DestinationSelect.vue'
-import type { PlanFields } from './plan'
+import { isUnit, type PlanFields } from './plan'
 import { t } from './words'
 
 /** The plan for one community or street office, with its grids, staff and rooms. */
@@ -20,7 +20,7 @@ const props = defineProps<{
   grids: Option[]
 }>()
 const plan = defineModel<PlanFields>({ required: true })
-const childPlaces = (code: string): PlaceView[] => props.places.filter(({ parent }) => parent === code)
+const childPlaces = (code: string): PlaceView[] => props.places.filter(each => each.parent === code && !isUnit(each))
 const staff = computed(() => props.staff.filter(({ community, grid }) => community === props.unit.code && !grid))
 const rooms = computed(() => props.listings.filter(({ community }) => community === props.unit.code))
 /** Turn places into choices: `move CODE` moves something there, `end CODE` dissolves it into that place. */

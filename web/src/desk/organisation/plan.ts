@@ -29,6 +29,9 @@ export interface PlanFields {
 export const COMMUNITY = ' community'
 export const OFFICE = ' office'
 
+/** Whether a place has staff, premises and money of its own. */
+export const isUnit = ({ tier }: { tier: string }): boolean => tier === 'street' || tier === 'community'
+
 /** For the verb `move`, turn `{ a: 'move b', c: 'end d' }` into `[['a', 'b']]`. */
 const targetsForVerb = (choices: Record<string, string>, verb: string): [string, string][] =>
   Object.entries(choices).flatMap(([key, choice]) =>

@@ -5,7 +5,7 @@ import type { PlaceView } from '../../api/types'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
-import { toOptions, activeRecords, type Kind } from './data'
+import { toOptions, activeRecords, district, type Kind } from './data'
 import type { Fields } from './itemForm'
 import { t } from './words'
 
@@ -14,24 +14,23 @@ const props = defineProps<{ kind: Kind; code: string | undefined }>()
 const fields = defineModel<Fields>({ required: true })
 
 const places = computed(() => activeRecords<PlaceView>('place'))
-const communities = computed(() => places.value.filter(each => each.tier === 'community' && !each.street_office))
+const communities = computed(() => places.value.filter(each => each.tier === 'community'))
 const successors = computed(() =>
   places.value.filter(each => each.tier === fields.value.tier && each.code !== props.code),
 )
-const streets = computed(
-  () => new Set(places.value.map(each => (each.street_office ? each.name_zh : each.street)).filter(Boolean)),
-)
+const streets = computed(() => places.value.filter(each => each.tier === 'street'))
 
-function clearParents() {
-  fields.value.parent = fields.value.street = ''
+function resetParent() {
+  fields.value.parent = fields.value.tier === 'grid' ? '' : (district.value?.code ?? '')
 }
 </script>
 
 <template>
   <template v-if="!code && kind === 'place'">
-    <SelectField id="tier" v-model="fields.tier" :label="t.fields.tier!" @change="clearParents">
+    <SelectField id="tier" v-model="fields.tier" :label="t.fields.tier!" @change="resetParent">
       <option value="grid">{{ t.tiers.grid }}</option>
       <option value="community">{{ t.tiers.community }}</option>
+      <option value="street">{{ t.tiers.street }}</option>
     </SelectField>
     <SelectField
       v-if="fields.tier === 'grid'"
@@ -66,18 +65,16 @@ function clearParents() {
     :hint="t.numberHow"
     v-bind="DefinePlaceLimits.number"
   />
-  <TextField
-    v-if="kind === 'place' && fields.tier === 'community'"
+  <SelectField
+    v-if="kind === 'place' && fields.tier === 'community' && streets.length"
     id="street"
-    v-model="fields.street"
-    name="street"
-    :label="t.fields.street!"
-    :hint="t.streetHow"
-    v-bind="DefinePlaceLimits.street"
-    list="streets"
+    v-model="fields.parent"
+    name="parent"
+    :label="t.street"
+    :options="toOptions(streets)"
   >
-    <datalist id="streets"><option v-for="street in streets" :key="street" :value="street" /></datalist>
-  </TextField>
+    <option :value="district?.code">{{ t.noStreet }}</option>
+  </SelectField>
   <template v-if="code && kind === 'place'">
     <CheckboxField v-model="fields.closed" :label="t.close" :hint="t.closeHow" />
     <SelectField

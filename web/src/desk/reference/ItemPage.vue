@@ -49,7 +49,7 @@ watch(
 )
 
 async function save() {
-  const changed = changedFields(props.kind, props.item, { ...values, street: values.street.trim() })
+  const changed = changedFields(props.kind, props.item, values)
   const isUnchanged = !Object.keys(changed).length
   statusMessage.value = isUnchanged ? t.unchanged : ''
   if (isUnchanged) return

@@ -7,7 +7,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { itemName, changeImpact } from './data'
 import { t } from './words'
 
-/** Removes a community or grid that has neither open cases nor staff. */
+/** Removes a street, community or grid that has neither open cases nor staff. */
 const props = defineProps<{ code: string }>()
 const emit = defineEmits<{ removed: [] }>()
 

@@ -101,7 +101,7 @@ const categoryRows = (listed: Item[], isTree: boolean): Row[] =>
 
 function rowHint(value: Item['value']): string {
   if ('tier' in value) {
-    const above = value.street ?? (value.tier === 'grid' && itemName('place', value.parent!))
+    const above = value.tier === 'grid' ? itemName('place', value.parent!) : !value.qualifier && value.street
     return [value.number, above].filter(Boolean).join(' · ')
   }
   return ('former' in value && value.number) || ''

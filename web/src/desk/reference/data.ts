@@ -31,6 +31,9 @@ export const openCases = shallowRef<OpenCases>({ total: 0, categories: {}, grids
 const YEARS_AHEAD = 2
 
 export const itemKey = (kind: string, code: string): string => `${kind}/${code}`
+/** The district, which is no item: it has a page of its own. */
+export const district = shallowRef<PlaceView>()
+
 const toItems = (kind: Kind, values: ReferenceRecord[]): Item[] =>
   values.map(value => ({
     kind,
@@ -41,10 +44,13 @@ const toItems = (kind: Kind, values: ReferenceRecord[]): Item[] =>
 
 /** Load all reference data, with the open cases and staff that `changeImpact` needs. */
 export async function loadReference(): Promise<void> {
-  const places = (tier: 'community' | 'grid') => api.get(url('/reference/places', { tier, ended: true }))
-  const [categories, departments, communities, grids, changed, cases] = await Promise.all([
+  const places = (tier: 'district' | 'street' | 'community' | 'grid') =>
+    api.get(url('/reference/places', { tier, ended: true }))
+  const [categories, departments, districts, streets, communities, grids, changed, cases] = await Promise.all([
     api.get('/reference/categories'),
     api.get('/reference/departments'),
+    places('district'),
+    places('street'),
     places('community'),
     places('grid'),
     api.get('/reference/changes'),
@@ -55,11 +61,12 @@ export async function loadReference(): Promise<void> {
   items.value = [
     ...toItems('category', categories.items),
     ...toItems('department', departments.items),
-    ...toItems(
-      'place',
-      [...communities.items, ...grids.items].sort((a, b) => a.code.localeCompare(b.code)),
-    ),
+    ...toItems('place', [
+      ...streets.items,
+      ...[...communities.items, ...grids.items].sort((a, b) => a.code.localeCompare(b.code)),
+    ]),
   ]
+  district.value = districts.items[0]
   changes.value = changed.items
   openCases.value = cases
 }
@@ -73,7 +80,8 @@ async function loadYears(): Promise<void> {
 
 const itemsByKey = computed(() => new Map((items.value ?? []).map(each => [each.key, each])))
 export const findItem = (kind: string, code: string): Item | undefined => itemsByKey.value.get(itemKey(kind, code))
-export const itemName = (kind: string, code: string): string => nameOf(findItem(kind, code)?.value) || code
+export const itemName = (kind: string, code: string): string =>
+  nameOf(code === district.value?.code ? district.value : findItem(kind, code)?.value) || code
 export const activeRecords = <T extends ReferenceRecord>(kind: Kind): T[] =>
   (items.value ?? []).filter(each => each.kind === kind && !each.isClosed).map(each => each.value as T)
 

@@ -8,7 +8,6 @@ export interface Fields {
   name_en: string
   tier: string
   parent: string
-  street: string
   /** The district's own number of a place or a department. */
   number: string
   successor: string
@@ -48,18 +47,17 @@ const TASK: (keyof Fields)[] = [
   'flags',
   'resembles',
 ]
-const CLEARABLE: (keyof Fields)[] = ['street', 'number', 'resembles']
+const CLEARABLE: (keyof Fields)[] = ['number', 'resembles']
 const FIELDS_BY_KIND: Record<Kind, (keyof Fields)[]> = {
   category: ['parent', 'name_zh', 'name_en', 'closed'],
   department: ['name_zh', 'name_en', 'number'],
-  place: ['tier', 'parent', 'name_zh', 'name_en', 'street', 'number', 'successor', 'closed'],
+  place: ['tier', 'parent', 'name_zh', 'name_en', 'number', 'successor', 'closed'],
 }
 const EMPTY: Fields = {
   name_zh: '',
   name_en: '',
   tier: 'grid',
   parent: '',
-  street: '',
   number: '',
   successor: '',
   kind: '',
@@ -85,14 +83,13 @@ export const toLimitText = (limit: string): string => (inChinese() ? formatLimit
 export function toFormFields(item?: Item): Fields {
   if (!item) return { ...EMPTY, purposes: [], flags: [] }
   const { name_zh, name_en } = item.value
-  const { tier, parent, street, number } = item.value as PlaceView
+  const { tier, parent, number } = item.value as PlaceView
   const { kind, department, urgency, limit, small, photos, traits, street_leads } = item.value as CategoryView
   return {
     ...EMPTY,
     name_zh,
     // A missing English name is stored as a copy of the Chinese one.
     name_en: name_en === name_zh ? '' : name_en,
-    street: street ?? '',
     number: number ?? '',
     tier: tier ?? '',
     parent: parent ?? '',

@@ -34,7 +34,8 @@ const zh = {
   codeTaken: (name: string): string => `这个编码已是“${name}”的。请换一个，或打开它来修改。`,
   englishName: '英文名称（可不填）',
   numberHow: '本区自己的编号，导入、导出和答复都用它。可不填。',
-  streetHow: '用于筛选和统计。由区直管的社区不用填。',
+  street: '所属街道（镇）',
+  noStreet: '区直管',
   remove: '删除',
   removeHow: (name: string): string =>
     `删除“${name}”？删除社区时，它的网格一并删除。变更记录会保留，以后可以重新启用。`,
@@ -53,7 +54,6 @@ const zh = {
     name_en: '英文名称',
     tier: '层级',
     parent: '上级',
-    street: '所属街道',
     number: '本区编号',
     kind: '类型',
     department: '责任部门',
@@ -79,7 +79,7 @@ const zh = {
     fictional: '虚构',
     outline: '边界范围',
   } as Record<string, string>,
-  tiers: { community: '社区', grid: '网格', building: '楼栋' } as Record<string, string>,
+  tiers: { street: '街道（镇）', community: '社区', grid: '网格', building: '楼栋' } as Record<string, string>,
   caseKinds: { E: '事件', C: '部件', S: '服务', D: '纠纷' } as Record<string, string>,
   urgencies: { U: '紧急', N: '一般', X: '复杂', M: '调解', P: '信访' } as Record<string, string>,
   within: (n: string, unit: string): string =>
@@ -158,7 +158,7 @@ const zh = {
   unitsHow: '表格或.csv文件，有“单位名称”一列即可，“单位编号”“所属街道”“主管部门”可有可无。重复的行不用删。',
   placesFile: '社区和网格名单',
   placesHow:
-    '表格（.xlsx、.xls、.et）或.csv文件，每个网格一行，有“社区”“网格”两列即可，“街道”和编码可有可无。只有街道和社区的，每个社区先建一个网格。标题、序号和合并单元格不用改。',
+    '表格（.xlsx、.xls、.et）或.csv文件，每个网格一行，有“社区”“网格”两列即可，“街道”和编码可有可无。只有“镇（街道）”“村（社区）”的区划名单也可以，每个村（社区）先建一个网格。标题、序号和合并单元格不用改。',
   mapFile: '这像是边界文件，请在“网格边界”一步导入。这一步请选择社区和网格的名单（表格）；名单在压缩包里的，请先解压。',
   template: '下载模板（含已有的社区和网格）',
   changedFile: '文件在选择后改动过，请重新选择。',
@@ -220,7 +220,8 @@ const en: typeof zh = {
   codeTaken: name => `“${name}” has this code. Choose another, or open that category to change it.`,
   englishName: 'English name (optional)',
   numberHow: 'Optional. Imports, exports and replies use the district’s own number.',
-  streetHow: 'For filters and figures. Leave it empty if the district governs the community directly.',
+  street: 'Street or town',
+  noStreet: 'Governed directly by the district',
   remove: 'Remove',
   removeHow: name =>
     `Remove “${name}”? A community takes its grids with it. The change stays on record and can be undone.`,
@@ -239,7 +240,6 @@ const en: typeof zh = {
     name_en: 'English name',
     tier: 'Tier',
     parent: 'Part of',
-    street: 'Street office',
     number: 'Own number',
     kind: 'Kind',
     department: 'Department',
@@ -265,7 +265,7 @@ const en: typeof zh = {
     fictional: 'Fictional',
     outline: 'Area within its outline',
   },
-  tiers: { community: 'Community', grid: 'Grid', building: 'Building' },
+  tiers: { street: 'Street or town', community: 'Community', grid: 'Grid', building: 'Building' },
   caseKinds: { E: 'Event', C: 'Component', S: 'Service', D: 'Dispute' },
   urgencies: { U: 'Urgent', N: 'Normal', X: 'Complex', M: 'Mediation', P: 'Petition' },
   within: (n: string, unit: string): string =>
@@ -350,7 +350,7 @@ const en: typeof zh = {
     'A workbook or .csv file with the column 单位名称; 单位编号, 所属街道 and 主管部门 are optional. Repeated rows may stay.',
   placesFile: 'List of communities and grids',
   placesHow:
-    'A workbook (.xlsx, .xls, .et) or .csv file with a row for each grid and the columns 社区 and 网格; 街道 and codes are optional. A list of streets and communities alone gives each community one grid. Titles, row numbers and merged cells may stay.',
+    'A workbook (.xlsx, .xls, .et) or .csv file with a row for each grid and the columns 社区 and 网格; 街道 and codes are optional. An official list with 镇（街道） and 村（社区） alone gives each community one grid. Titles, row numbers and merged cells may stay.',
   mapFile:
     'This looks like a file of outlines, which belongs in the step “Outlines”. Here, choose the table of communities and grids; if it is in a zip, unpack it first.',
   template: 'Download the template, with the places on record',

@@ -79,7 +79,7 @@ const workload = workloadQuery.data
 const casesUrl = (count: TableFilters['work']): string => caseTableUrl({ ...period.value, work: count })
 const districtTotals = computed(() => sumWork(workload.value?.communities ?? []))
 const streetTotals = computed(() =>
-  streets.value.map(group => ({
+  streets.value.map(({ code: group }) => ({
     group,
     ...sumWork((workload.value?.communities ?? []).filter(each => streetOf(each.group) === group)),
   })),

@@ -45,7 +45,7 @@ const toOption = (each: { code: string; name_zh: string; name_en: string }) => (
   value: each.code,
   label: nameOf(each),
 })
-const offered = computed(() => communities.value.filter(each => isOffered(each) && !each.street_office).map(toOption))
+const offered = computed(() => communities.value.filter(isOffered).map(toOption))
 const isAboutPeople = computed(() => values.kind === 'list' || (values.kind === 'check' && values.subject === 'people'))
 
 async function send() {

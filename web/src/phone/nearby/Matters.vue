@@ -110,11 +110,7 @@ function formatDetails(matter: PublicMatter): string {
       <div class="wrap filters">
         <SelectField v-model="selectedCommunity" :label="t.community" hide-label>
           <option value="">{{ t.district }}</option>
-          <option
-            v-for="each in communities?.items.filter(place => !place.street_office)"
-            :key="each.code"
-            :value="each.code"
-          >
+          <option v-for="each in communities?.items" :key="each.code" :value="each.code">
             {{ nameOf(each) }}
           </option>
         </SelectField>

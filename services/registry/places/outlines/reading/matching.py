@@ -23,7 +23,7 @@ _GRID_NAME, _GRID_NUMBER = re.compile(_GRID + _NAME), re.compile(_GRID + _NUMBER
 _COMMUNITY_NAME = re.compile(_COMMUNITY + _NAME)
 _OWN_NAME = re.compile("name|name_zh|名称|mc|placemark")
 _OWN_CODE = re.compile("code|编码|代码")
-_STREET = re.compile("(ss|所属)?(jd|xz(?!q)|街道|乡镇|street|town).*")
+_STREET = re.compile("(ss|所属)?(jd|xz(?!q)|街道|乡镇|镇|street|town).*")
 _LIKE_A_GRID = re.compile(r".*(第.+|[0-9一二三四五六七八九十]号?)网格")
 
 
@@ -39,8 +39,8 @@ class Matcher:
     """Matches the features of one layer."""
 
     def __init__(self, places: Sequence[Place], features: Iterable[Feature]) -> None:
-        names = PlaceNames(places)
-        self._by_code = {each.code.lower(): each for each in places}
+        self._names = names = PlaceNames(places)
+        self._by_code = {each.code.lower(): each for each in places if each.tier is not Tier.STREET}
         self._communities, self._grids = cache(names.find_communities), cache(names.find_grids)
         communities, grids = defaultdict[str, set[str]](set), set[str]()
         for feature in features:
@@ -77,14 +77,20 @@ class Matcher:
         if not labels:
             words = [*stated, *_get_values(feature, _OWN_NAME), *_get_values(feature, _OWN_CODE)]
             label = next(iter(words or _get_text_attributes(feature).values()), "")
-            return _choose_match(above, label)
+            return _choose_match(self._settle(above, feature), label)
         if not (stated or above):
             above = next(filter(None, map(self._communities, feature.folders)), [])
         within = [each.code for each in above] if stated or above else [None]
         found = ([grid for each in within for grid in self._grids(label, community=each)] for label in labels)
         community = next(iter(stated or [each.name_zh for each in above]), "")
         label = labels[0] if labels[0].startswith(community) else f"{community} {labels[0]}"
-        return _choose_match(next(filter(None, found), []), label)
+        return _choose_match(self._settle(next(filter(None, found), []), feature), label)
+
+    def _settle(self, found: list[Place], feature: Feature) -> list[Place]:
+        """Return the places that lie in the street which a feature or its folder names."""
+        for street in (*_get_values(feature, _STREET), *(feature.folders if len(found) > 1 else ())):
+            found = self._names.keep_in_street(found, street)
+        return found
 
     def _find_by_code(self, feature: Feature) -> Place | None:
         """Find a grid by a code in any attribute, or a community by the feature's own code."""

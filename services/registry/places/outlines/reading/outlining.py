@@ -6,6 +6,7 @@ from functools import partial
 
 from pyproj import CRS
 
+from contracts.registry.events import Tier
 from contracts.registry.views.outlines import MeridianChoice, Position, PreviewedOutline
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.degrees import convert_degrees, is_in_metres
@@ -107,7 +108,8 @@ def _find_assigned_match(label: str, job: ReadOutlines) -> Match | None:
     """Return the match that the operator has chosen for a feature, if any. Raises: ReferenceDataError."""
     if label not in job.assigned:
         return None
-    place = next((each for each in job.places if each.code == job.assigned[label]), None)
+    outlined = (each for each in job.places if each.tier is not Tier.STREET)
+    place = next((each for each in outlined if each.code == job.assigned[label]), None)
     if place is None:
         raise ReferenceDataError(label, "not_outlined")
     return Match(label, place)

@@ -16,11 +16,11 @@ class Areas:
     """The district with its communities and grids of today."""
 
     def __init__(self, places: Sequence[Place]) -> None:
-        self.names = PlaceNames(each for each in places if not each.street_office)
+        self.names = PlaceNames(places)
         self.communities = {
             each.code: normalise_address(make_short_community_key(each.name_zh)) + "社区"
             for each in places
-            if each.tier is Tier.COMMUNITY and not each.street_office
+            if each.tier is Tier.COMMUNITY
         }
         self.grids = defaultdict[str | None, list[str]](list)
         for each in places:
@@ -33,7 +33,11 @@ class Areas:
 
     def split(self, address: str) -> tuple[list[str], str]:
         """Split a normalised address into the communities that its beginning names, and the rest."""
-        address = _STREET.sub("", self._district.sub("", address)).lstrip("-")
+        local = self._district.sub("", address)
+        address = _STREET.sub("", local).lstrip("-")
         name, word, rest = address.partition("社区")
         found = [code for code, each in self.communities.items() if each == name + word] if word else []
+        # The street before the name tells namesakes apart.
+        if word and len(found) != 1:
+            found = [each.code for each in self.names.find_communities(local.removesuffix(rest))] or found
         return found, rest.lstrip("-") if found else address

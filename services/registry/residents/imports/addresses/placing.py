@@ -103,6 +103,8 @@ def _locate_row(written: Written, areas: Areas, own: str | None, estates: Mappin
             raise _Unplaced(COMMUNITY, "no_such_community")
     if own is not None and named and own not in named:
         raise _Unplaced(COMMUNITY, "another_community")
+    if own is None and len(named) > 1:
+        raise _Unplaced(COMMUNITY, "street_needed")
     community = own or _get_if_single(named) or _get_if_single(list(areas.communities))
     if not written.grid:
         return _Wanted(address, community, None)

@@ -17,7 +17,7 @@ from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import (
     Communities,
     PlaceStore,
-    list_places_on,
+    list_areas,
     lock_definitions,
 )
 from services.registry.residents.imports.addresses.areas import Areas
@@ -27,7 +27,7 @@ _BATCH_SIZE = 1000
 _PAGE = 5000
 _SITES = sa.text("""
 SELECT code, tier, coalesce(parent, '') AS parent, name_zh, name_en, valid_from, valid_to IS NOT NULL AS ends,
-       valid_from <= :today AND (valid_to IS NULL OR :today < valid_to) AND NOT street_office AS stands
+       valid_from <= :today AND (valid_to IS NULL OR :today < valid_to) AS stands
 FROM place WHERE code > :after ORDER BY code LIMIT :limit
 """)
 _SCHEDULED = sa.text(
@@ -59,13 +59,7 @@ def load_directory(connection: Connection, today: date) -> Directory:
         sites += (Site._make((*row[:6], row.ends or row.code in closing)) for row in rows if row.stands)
         taken += (row.code for row in rows)
         after = rows[-1].code
-    tiers = (Tier.DISTRICT, Tier.COMMUNITY, Tier.GRID)
-    areas = [
-        each
-        for tier in tiers
-        for each in list_places_on(connection, today, parent=None, tier=tier, ended=False)
-    ]
-    return Directory(Areas(areas), sites, taken, today=today)
+    return Directory(Areas(list_areas(connection, today)), sites, taken, today=today)
 
 
 def filter_known_codes(connection: Connection, codes: Collection[str]) -> set[str]:
