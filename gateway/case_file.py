@@ -14,6 +14,7 @@ from contracts.intake.views.table import ExportedCase
 from contracts.terms import TERMS
 from contracts.vocabulary import SATISFIED_FROM, Name
 from gateway.category_names import find_name_key
+from gateway.place_labels import WHOLE_DISTRICT, build_label_key
 
 # What people read comes first, and then the codes.
 _COLUMNS = {
@@ -101,11 +102,20 @@ def _collect_values(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, 
     awaits_redirect = case.state == "classified" and case.waits_for is not None
     return values | {
         **{f"{each}_name": names.get(values[each], values[each]) for each in _NAMED},
+        **_name_wider_place(case, names),
         "category_name": names.get(find_name_key(names, case.category, case.meaning), case.category),
         "state_name": _TO_REDIRECT if awaits_redirect else TERMS.life_cycles["case"].states[case.state],
         "closure_name": _CLOSURES.get(values["closure"]),
         "overdue": _OVERDUE if case.late else None,
     }
+
+
+def _name_wider_place(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, Name | None]:
+    """Return the names that differ for a case without a grid, whose wider place stands in both columns."""
+    if not case.grid or case.grid != case.community:
+        return {}
+    is_district = names.get(build_label_key(case.community)) == WHOLE_DISTRICT
+    return {"grid_name": None} | ({"community_name": WHOLE_DISTRICT} if is_district else {})
 
 
 def _format(row: Mapping[str, object], column: str, export: ExportView) -> str:

@@ -7,7 +7,7 @@ from contracts.registry.events import UNKNOWN_PLACE, Tier
 from contracts.registry.views.reference import PlaceView
 from contracts.vocabulary import Name
 
-_WHOLE_DISTRICT = Name(zh="全区", en="Whole district")
+WHOLE_DISTRICT = Name(zh="全区", en="Whole district")
 _UNKNOWN = Name(zh="地点不明", en="Place unknown")
 
 
@@ -29,7 +29,7 @@ def index_place_labels(places: Iterable[PlaceView]) -> dict[str, Name]:
         community = by_code.get(place.parent or "") if place.tier == Tier.GRID else place
         street = community and by_code.get(community.parent or "")
         if place.tier == Tier.DISTRICT:
-            labels[build_label_key(place.code)] = _WHOLE_DISTRICT
+            labels[build_label_key(place.code)] = WHOLE_DISTRICT
         elif community and street and street.tier == Tier.STREET:
             is_part = place is not community and grids[community.code] > 1
             upper, lower = (community, place) if is_part else (street, community)

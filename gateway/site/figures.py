@@ -7,14 +7,16 @@ from typing import Any
 from chassis.local_time import SHANGHAI
 from contracts.intake.queries import GetFigures
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
-from contracts.registry.events import Tier
+from contracts.registry.events import UNKNOWN_PLACE, Tier
 from contracts.registry.queries.reference import ListPlaces
+from contracts.registry.views.reference import PlaceView
+from contracts.vocabulary import Name
 from gateway.app_services import app_services, context, send_query
 from gateway.site.pages import page
 from gateway.site.rates import FIGURES, MAIN_RATES, format_figure, split_valid_reports
 from gateway.site.words import Words
 
-_SCOPES = ("community", "department", "category")
+_SCOPES = ("community", "street", "department", "category")
 _MONTHS = 6
 # Like the ranking of communities.
 _MIN_CASES = 10
@@ -22,11 +24,14 @@ _TIMEOUT_S = 5.0
 
 
 @page("/figures", "figures.html", asks=("month", "scope", "cut_on"))
-def show_figures(_words: Words, month: str = "", scope: str = "", cut_on: str = "") -> dict[str, Any]:
+def show_figures(words: Words, month: str = "", scope: str = "", cut_on: str = "") -> dict[str, Any]:
     """Show every figure of the district, and three rates of each month and of each group."""
     (first, until), cut = parse_month_period(month), _parse_date(cut_on)
     district = send_query(GetFigures(since=first, until=until))
-    chosen = scope if scope in _SCOPES else _SCOPES[0]
+    streets = send_query(ListPlaces(tier=Tier.STREET, ended=True))
+    scopes = [each for each in _SCOPES if streets or each != "street"]
+    chosen = scope if scope in scopes else scopes[0]
+    above = _name_rows_above(words, chosen, streets)
     whole = _get_first_group_figures(district)
     groups = send_query(GetFigures(scope=chosen, since=first, until=until, cut_on=cut)).groups
     rest = tuple(_subtract_groups(each, groups) for each in whole if each.figure in MAIN_RATES)
@@ -44,8 +49,13 @@ def show_figures(_words: Words, month: str = "", scope: str = "", cut_on: str = 
         "rates": [FIGURES[name] for name in MAIN_RATES],
         "months": _fetch_monthly_rates(district.at.date()),
         "scope": chosen,
-        "scopes": _SCOPES,
-        "groups": [(group.group, _format_rates(group.figures)) for group in groups],
+        "rest_text": f"rest_{Tier.COMMUNITY if chosen == Tier.STREET else chosen}",
+        "scopes": scopes,
+        "groups": [
+            (group.group, _format_rates(group.figures))
+            for group in sorted(groups, key=lambda each: each.group in above)
+        ],
+        "above": above,
         "rest": _format_rates(rest) if any(each.denominator for each in rest) else (),
         "whole": _format_rates(whole),
         "least": _MIN_CASES,
@@ -58,6 +68,18 @@ def parse_month_period(month: str) -> tuple[date | None, date | None]:
     """Return the first day of a month such as `2012-09`, and of the next; None for anything else."""
     first = _parse_date(f"{month}-01")
     return (None, None) if first is None or first.year == date.max.year else (first, _get_next_month(first))
+
+
+def _name_rows_above(words: Words, scope: str, streets: Iterable[PlaceView]) -> dict[str, str]:
+    """Return the names of the rows for places above a scope's level, by their codes."""
+    if scope not in (Tier.STREET, Tier.COMMUNITY):
+        return {}
+    districts = send_query(ListPlaces(tier=Tier.DISTRICT, ended=True))
+    names = {UNKNOWN_PLACE: words("unknown_place")} | {each.code: words("district") for each in districts}
+    for each in streets if scope == Tier.COMMUNITY else ():
+        text = "without_village" if each.name_zh.endswith(("镇", "乡")) else "without_community"
+        names[each.code] = words(text, street=words.of(Name(zh=each.name_zh, en=each.name_en)))
+    return names
 
 
 def _get_first_group_figures(found: Figures) -> tuple[FigureView, ...]:

@@ -72,6 +72,11 @@ assembly_at: { zh: "会议", en: "Assembly" }
 
 by_month: { zh: "按月", en: "By month" }
 by_month_how: { zh: "各月按自然月统计，起止日期与近半年不同，所以相加不一定等于近半年的数。", en: "These are calendar months, so they need not add up to the last half-year, which begins on another day." }
+street: { zh: "街道（镇）", en: "Street or town" }
+district_total: { zh: "全区合计", en: "District total" }
+unknown_place: { zh: "地点不明", en: "Place unknown" }
+without_village: { zh: "{street}（未具体到村）", en: "{street} (no particular village)" }
+without_community: { zh: "{street}（未具体到社区）", en: "{street} (no particular community)" }
 rest_community: { zh: "不计入社区的", en: "For no community" }
 rest_community_how: { zh: "保密的上报不计入任何社区，以免看出上报人住在哪里。", en: "Confidential reports count for no community, so that nobody can tell where their reporters live." }
 rest_department: { zh: "不计入部门的", en: "For no department" }

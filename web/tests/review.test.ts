@@ -82,7 +82,7 @@ test('the export has one row for a group, rounds down as the screen does, and le
   const of = { scope: 'category', group: '-' }
   const rows = exported([inMay({ ...of, reported: 49, on_time: share(2, 3) }), inMay({ ...of, reported: 2 })])
   expect(rows).toMatchObject([
-    { 名称: '全区' },
+    { 名称: '全区合计' },
     {
       名称: '未分类',
       比上期增减: 47,

@@ -19,7 +19,8 @@ from contracts.intake.views.exports import (
     Language,
 )
 from contracts.intake.views.table import ExportedCase, ExportedCases
-from tests.component.gateway.cell import THEN, Cell, code_of
+from contracts.vocabulary import Name
+from tests.component.gateway.cell import NAMES, THEN, Cell, code_of
 
 EXPORT_ID = UUID("22222222-2222-5222-8222-222222222222")
 EXPORT = f"/exports/{EXPORT_ID}"
@@ -131,6 +132,16 @@ def test_a_file_has_texts_names_and_local_times_and_is_logged(cell: Cell, encodi
     )
     assert (row["上报时间"], row["结案时间"], row["状态"]) == ("2026-03-02 19:30:00", "", "closed")
     assert [each["rows"] for each in logged if each["event"] == "cases.exported"] == [1]
+
+
+@pytest.mark.parametrize(("code", "name"), [("140303", "全区"), ("unknown", "地点不明")])
+def test_a_case_without_a_grid_has_the_name_of_its_wider_place_and_of_no_grid(
+    cell: Cell, monkeypatch: pytest.MonkeyPatch, code: str, name: str
+) -> None:
+    for key, label in {"140303/label": "全区", "unknown": "地点不明"}.items():
+        monkeypatch.setitem(NAMES, key, Name(zh=label, en="Whole district"))
+    row = fetch_row(cell, a_view(language=Language.ZH), community=code, grid=code)
+    assert (row["社区名称"], row["网格名称"]) == (name, "")
 
 
 @pytest.mark.parametrize(

@@ -29,6 +29,7 @@ from contracts.governance.views.votes import VotePage, VoteView
 from contracts.intake.views.figures import Figures, FigureView, GroupFigures
 from contracts.intake.views.incidents import PublicIncidents
 from contracts.intake.views.review import CaseTotals, FigureRows
+from contracts.registry.events import Tier
 from contracts.registry.views.announcements import PublicAnnouncement, PublicAnnouncements
 from contracts.registry.views.reference import PlacePath, PlaceView
 from gateway.site.rates import FIGURES, format_figure
@@ -247,9 +248,10 @@ def test_a_chosen_language_stays_on_every_link(public: Cell) -> None:
 
 def test_the_figures_of_an_earlier_day_mark_a_community_that_has_ended(public: Cell) -> None:
     about = {"tier": "community", "parent": None, "name_zh": "", "name_en": "", "fictional": True}
-    public.rpc.answers["registry", "places"] = lambda _: tuple(
+    public.rpc.answers["registry", "places"] = lambda asked: tuple(
         PlaceView(code=code, valid_from=date.min, valid_to=end, **about)
         for code, end in (("gone", date(2012, 1, 1)), ("heir", None))
+        if asked.query.tier == Tier.COMMUNITY
     )
     public.rpc.answers["intake", "figures"] = lambda asked: msgspec.structs.replace(
         figures(asked), groups=tuple(GroupFigures(group=code, figures=()) for code in ("gone", "heir"))
@@ -284,8 +286,33 @@ def test_a_table_of_groups_ends_with_the_rest_and_the_district(
     )
     table = opened(public, f"/figures?scope={scope}").text.rpartition("<table>")[2]
     rows = re.findall(r'<th scope="row">(.+?)</th>.*?([\d,]+/[\d,]+)', table)
-    assert rows[1:] == [*rest, ("全区", "1,116/1,151")]
+    assert rows[1:] == [*rest, ("全区合计", "1,116/1,151")]
     assert TEXTS[f"rest_{scope}_how"].zh in table
+
+
+@pytest.mark.parametrize(("scope", "town"), [("community", "青石镇（未具体到村）"), ("street", "s01")])
+def test_places_above_the_level_have_plain_names(public: Cell, scope: str, town: str) -> None:
+    places = {Tier.STREET: ("s01", "青石镇"), Tier.DISTRICT: ("140303", "桥头区")}
+    public.rpc.answers["registry", "places"] = lambda asked: tuple(
+        PlaceView(
+            code=code,
+            tier=tier,
+            parent=None,
+            name_zh=name,
+            name_en=name,
+            fictional=True,
+            valid_from=date.min,
+            valid_to=None,
+        )
+        for tier, (code, name) in places.items()
+        if tier == asked.query.tier
+    )
+    groups = tuple(GroupFigures(group=code, figures=()) for code in ("s01", "140303", "unknown"))
+    public.rpc.answers["intake", "figures"] = lambda asked: msgspec.structs.replace(
+        figures(asked), groups=groups
+    )
+    table = opened(public, f"/figures?scope={scope}").text.rpartition("<table>")[2]
+    assert re.findall(r'<th scope="row">(.+?)</th>', table) == [town, "全区", "地点不明", "全区合计"]
 
 
 def test_what_people_wrote_stays_text(public: Cell) -> None:

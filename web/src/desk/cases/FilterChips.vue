@@ -2,6 +2,7 @@
 import { X } from '@lucide/vue'
 import { computed } from 'vue'
 import { figureWords, type FigureName } from '../../district/figures'
+import { isAboveLevel, nameRow } from '../../district/figures/rows'
 import { nameOfCode } from '../../district/names'
 import { hasRole } from '../../session/session'
 import { words } from '../../words/words'
@@ -14,13 +15,18 @@ const filters = defineModel<TableFilters>({ required: true })
 
 const chips = computed(() => {
   const { q, step, open, department, archivable, handed_over: handed, figure, group, counts, work } = filters.value
+  const { scope = '', community = '', grid = '' } = filters.value
   const figureLabel =
     figure &&
-    [group !== '*' && nameOfCode(group), figureWords.names[figure as FigureName] ?? t.figure].filter(Boolean).join(' ')
+    [group && group !== '*' && nameRow(group, scope), figureWords.names[figure as FigureName] ?? t.figure]
+      .filter(Boolean)
+      .join(' ')
   const all: [label: string | false | 0 | undefined, removal: PartialFilters][] = [
     [q && t.containing(q), WITHOUT_WORDS],
     [step && words.stepOf(step), { step: undefined }],
     [open && t.open, { open: undefined }],
+    [isAboveLevel(community, 'community') && nameRow(community, 'community'), { community: '' }],
+    [isAboveLevel(grid, 'grid') && nameRow(grid, 'grid'), { grid: '' }],
     [department && t.nowWith(nameOfCode(department)), { department: '' }],
     [archivable && t.archivable, { archivable: undefined }],
     [handed && t.handedOver, { handed_over: undefined }],

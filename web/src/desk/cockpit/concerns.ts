@@ -2,6 +2,7 @@ import { AlarmClock, Repeat, Siren, TrendingUp, TriangleAlert } from '@lucide/vu
 import type { Component } from 'vue'
 import type { LiveDanger, Overview, PeriodReview, ProblemSummary, PublicIncident, Todo } from '../../api/types'
 import { formatCount } from '../../district/figures'
+import { nameOfPlace } from '../../district/figures/rows'
 import { nameOfCode, UNCLASSIFIED } from '../../district/names'
 import { formatArea } from '../../incident/area'
 import { t as news } from '../../incident/words'
@@ -44,7 +45,7 @@ export const describeDanger = (danger: LiveDanger): Concern => ({
   certainty: certaintyOf(danger),
   lead: danger.certain ? t.danger : t.possibleDanger,
   text: danger.kind ?? '',
-  facts: [nameOfCode(danger.community), formatRelative(Date.parse(danger.since)), rescueStatus(danger)],
+  facts: [nameOfPlace(danger.community), formatRelative(Date.parse(danger.since)), rescueStatus(danger)],
   to: `/cases/${danger.case_id}`,
 })
 

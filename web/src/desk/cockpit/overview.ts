@@ -3,6 +3,7 @@ import { setOverviewListener } from '../../api/live'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { GroupCount, Overview, RankedGroup } from '../../api/types'
+import { nameOfPlace } from '../../district/figures/rows'
 import { nameOfCode } from '../../district/names'
 import { formatAs } from '../../time/format'
 import { ownCommunity } from './area'
@@ -52,7 +53,7 @@ export const countNow = ({ steps }: Pick<Overview, 'steps'>, name: 'cases' | 'la
 /** Return a place's name without the suffix of a community, any note in brackets, or the reader's own community. */
 export function shortName(code: string): string {
   const shorten = (name: string) => name.replace(/\s?\(.*\)/, '').replace(/社区$| community$/, '')
-  const name = shorten(nameOfCode(code))
+  const name = shorten(nameOfPlace(code))
   return name.replace(shorten(nameOfCode(ownCommunity())), '').trim() || name
 }
 

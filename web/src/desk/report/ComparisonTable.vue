@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { PeriodReview, ReviewedGroup } from '../../api/types'
 import { figureWords, formatFraction, formatRate, isComparable } from '../../district/figures'
-import { nameOfCode } from '../../district/names'
+import { nameRow } from '../../district/figures/rows'
 import { DISTRICT, groupFigures, groupsInScope, isWidespread, MIN_CASES, type Rate, type SCOPES } from './changes'
 import { REST, restOfReview } from './rest'
 import { figureCasesUrl, type Reviews } from './review'
@@ -37,7 +37,7 @@ const buildRow = (name: string, group: Pick<ReviewedGroup, 'scope' | 'group'>) =
   cells: periods.value.map(review => buildCell(review, group)),
 })
 const rows = computed(() => {
-  const listed = groups.value.map(each => buildRow(nameOfCode(each.group), each))
+  const listed = groups.value.map(each => buildRow(nameRow(each.group, props.scope), each))
   if (props.measure === 'returns') return listed
   const rest = buildRow(figureWords.rest[props.scope], { scope: props.scope, group: REST })
   const hasRest = rest.cells.some(({ cases }) => cases)

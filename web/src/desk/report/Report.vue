@@ -6,7 +6,8 @@ import { url } from '../../api/routes'
 import type { LateCase, OrderView } from '../../api/types'
 import { describeCounts, figureWords, formatCount, formatRate } from '../../district/figures'
 import { Letterhead } from '../../district/lazyLetterhead'
-import { categoryLabel, nameOfCode, readNames, streetOf, streets } from '../../district/names'
+import { nameOfPlace, tierOf } from '../../district/figures/rows'
+import { categoryLabel, nameOfCode, readNames, streetOf } from '../../district/names'
 import { inOneLanguage } from '../../district/title'
 import { canPrint, canDownload } from '../../lib/capabilities'
 import PrintButton from '../../print/PrintButton.vue'
@@ -78,12 +79,16 @@ void readNames()
 const workload = workloadQuery.data
 const casesUrl = (count: TableFilters['work']): string => caseTableUrl({ ...period.value, work: count })
 const districtTotals = computed(() => sumWork(workload.value?.communities ?? []))
-const streetTotals = computed(() =>
-  streets.value.map(({ code: group }) => ({
+/** None in a district without streets. */
+const streetTotals = computed(() => {
+  const rows = workload.value?.communities ?? []
+  const groups = [...new Set(rows.map(({ group }) => streetOf(group) || group))]
+  if (!groups.some(group => tierOf(group) === 'street')) return []
+  return groups.map(group => ({
     group,
-    ...sumWork((workload.value?.communities ?? []).filter(each => streetOf(each.group) === group)),
-  })),
-)
+    ...sumWork(rows.filter(each => (streetOf(each.group) || each.group) === group)),
+  }))
+})
 /** The reports that were received and are not valid. */
 const mergedOrCancelled = computed(
   () =>
@@ -274,7 +279,7 @@ usePageClass('has-report')
                     <a :href="`/cases/${overdue.case_id}`">{{ caseTitle(overdue) }}</a>
                     <span class="soft number">{{ overdue.number }}</span>
                   </td>
-                  <td>{{ nameOfCode(overdue.community) }}</td>
+                  <td>{{ nameOfPlace(overdue.community) }}</td>
                   <td>{{ nameOfCode(overdue.department) }}</td>
                 </tr>
               </tbody>

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { GroupWork } from '../../api/types'
 import { figureWords } from '../../district/figures'
-import { nameOfCode } from '../../district/names'
+import { nameRow, splitByLevel, tierOf } from '../../district/figures/rows'
 import { caseTableUrl, type TableFilters } from '../cases/address'
 import { restOfWork, type WorkCounts } from './rest'
 import { t } from './words'
@@ -16,12 +16,23 @@ const props = defineProps<{
   total: WorkCounts
 }>()
 const casesUrl = ({ group }: GroupWork, work: TableFilters['work']): string =>
-  caseTableUrl({ ...props.period, [props.by]: group, work })
-const sorted = computed(() => [...props.groups].sort((a, b) => b.late - a.late || b.open - a.open))
+  caseTableUrl({
+    ...props.period,
+    [props.by === 'street' && tierOf(group) !== 'street' ? 'community' : props.by]: group,
+    work,
+  })
+const sorted = computed(() =>
+  splitByLevel(
+    [...props.groups].sort((a, b) => b.late - a.late || b.open - a.open),
+    props.by,
+  ).flat(),
+)
 const summary = computed(() => {
   const rest = restOfWork(props.total, props.groups)
-  const restName = props.by === 'street' ? t.withoutStreet : figureWords.rest.department
-  return [...(rest ? [{ name: restName, ...rest }] : []), { name: figureWords.district, ...props.total }]
+  return [
+    ...(rest ? [{ name: figureWords.rest.department, ...rest }] : []),
+    { name: figureWords.district, ...props.total },
+  ]
 })
 const maxOpen = computed(() => Math.max(1, ...props.groups.map(({ open }) => open)))
 const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
@@ -42,7 +53,7 @@ const barWidth = (n: number): string => `${(100 * n) / maxOpen.value}%`
     </thead>
     <tbody>
       <tr v-for="row in sorted" :key="row.group">
-        <th scope="row">{{ nameOfCode(row.group) }}</th>
+        <th scope="row" :title="nameRow(row.group, by)">{{ nameRow(row.group, by) }}</th>
         <td>
           <a class="figure-link" :href="casesUrl(row, 'reported')">{{ row.reported }}</a>
         </td>
@@ -83,7 +94,7 @@ td {
   white-space: nowrap;
 }
 tbody th {
-  max-width: 11rem;
+  max-width: 14rem;
   overflow: hidden;
   text-overflow: ellipsis;
 }

@@ -1,4 +1,5 @@
 import type { PeriodReview, ReviewedGroup, Share } from '../../api/types'
+import { isAboveLevel, splitByLevel } from '../../district/figures/rows'
 
 export const SCOPES = ['category', 'community', 'department'] as const
 export const RATES = ['completion', 'on_time', 'rework', 'returns', 'overall_satisfaction'] as const
@@ -29,16 +30,17 @@ export const groupFigures = (review: PeriodReview, { scope, group }: { scope: st
     returns: scope === 'department' ? EMPTY_SHARE : null,
   }
 
-/** Return the groups that have cases in any of the periods, busiest first. */
+/** Return the groups that have cases in any of the periods, busiest first, and then those above the scope's level. */
 export function groupsInScope(
   scope: string,
   review: PeriodReview,
   ...earlier: (PeriodReview | null)[]
 ): ReviewedGroup[] {
   const groups = [review, ...earlier].flatMap(each => each?.groups ?? []).filter(each => each.scope === scope)
-  return [...new Set(groups.map(({ group }) => group))]
+  const sorted = [...new Set(groups.map(({ group }) => group))]
     .map(group => groupFigures(review, { scope, group }))
     .sort((a, b) => b.reported - a.reported || a.group.localeCompare(b.group))
+  return splitByLevel(sorted, scope).flat()
 }
 
 /** Return whether a group's number of cases hides how many homes were affected. */
@@ -74,6 +76,7 @@ function rateZScore(now: Share | null | undefined, before: Share | null | undefi
 /** Return the statistically most significant changes: from 100 to 150 cases counts, from 1 to 3 does not. */
 export function notableChanges(review: PeriodReview, earlier: PeriodReview): Change[] {
   return SCOPES.flatMap(scope => groupsInScope(scope, review, earlier))
+    .filter(({ group, scope }) => !isAboveLevel(group, scope))
     .flatMap(now => {
       const before = groupFigures(earlier, now)
       return COMPARED.map(measure => {

@@ -1,7 +1,8 @@
 import { save } from '../../api/client'
 import type { GroupWork, PeriodReview, Share, Workload } from '../../api/types'
 import { figureWords, formatFraction } from '../../district/figures'
-import { nameOfCode, readNames } from '../../district/names'
+import { nameRow, splitByLevel } from '../../district/figures/rows'
+import { readNames } from '../../district/names'
 import { addDays } from '../../time/calendar'
 import { rateOf } from '../../words/rate'
 import { Workbook, type Cell } from '../cases/workbook/workbook'
@@ -45,7 +46,7 @@ function rowWork(workload: Workload, row: Group): WorkCounts | undefined {
 function rowNames(row: Group): Cell[] {
   if (row === DISTRICT) return [figureWords.district, figureWords.district]
   const restName = figureWords.rest[row.scope as keyof typeof figureWords.rest]
-  return [t.scopes[row.scope], row.group === REST ? restName : nameOfCode(row.group)]
+  return [t.scopes[row.scope], row.group === REST ? restName : nameRow(row.group, row.scope)]
 }
 
 function reportedCountColumns(periods: PeriodReview[]): Column[] {
@@ -115,7 +116,8 @@ export function reviewTable(
     const hasRest =
       periods.some(each => rowFigures(each, rest).reported) ||
       work.some(each => Object.values(rowWork(each, rest) ?? {}).some(Boolean))
-    return [...[...new Set(codes)].sort().map(group => ({ scope, group })), ...(hasRest ? [rest] : [])]
+    const rows = [...new Set(codes)].sort().map(group => ({ scope, group }))
+    return [...splitByLevel(rows, scope).flat(), ...(hasRest ? [rest] : [])]
   })
   return {
     headings: [...t.headings, ...columns.map(([heading]) => heading), t.note],

@@ -15,6 +15,8 @@ interface Texts {
   rest: Record<'community' | 'department' | 'category', string>
   others: (groups: number) => string
   district: string
+  withoutGrid: (community: string) => string
+  withoutCommunity: (street: string) => string
 }
 
 const zh: Texts = {
@@ -67,7 +69,9 @@ const zh: Texts = {
   stillInProgress: '新案件还在办理',
   rest: { community: '不计入社区的', department: '不计入部门的', category: '未分类' },
   others: groups => `其余${groups}个`,
-  district: '全区',
+  district: '全区合计',
+  withoutGrid: community => `${community}（未具体到网格）`,
+  withoutCommunity: street => `${street}（未具体到${/[镇乡]$/.test(street) ? '村' : '社区'}）`,
 }
 
 const en: Texts = {
@@ -121,7 +125,9 @@ const en: Texts = {
   stillInProgress: 'new cases still open',
   rest: { community: 'For no community', department: 'For no department', category: 'Not classified' },
   others: groups => `${groups} more`,
-  district: 'Whole district',
+  district: 'District total',
+  withoutGrid: community => `${community} (no particular grid)`,
+  withoutCommunity: street => `${street} (no particular community)`,
 }
 
 /** The name and the wording of each figure. */

@@ -3,6 +3,7 @@ import { computed, inject, ref } from 'vue'
 import { useQuery } from '../../../api/query'
 import type { Overview } from '../../../api/types'
 import { figureWords, formatCount } from '../../../district/figures'
+import { nameRow, splitByLevel, tierOf } from '../../../district/figures/rows'
 import { projectDistrict } from '../../../map/shapes'
 import { findPlace } from '../../../place/place'
 import Chips from '../../../ui/Chips.vue'
@@ -19,7 +20,7 @@ import Tiles from './Tiles.vue'
 
 /** Where the open cases are: a map, or tiles without outlines, beside a list that adds up to all of them. */
 const props = defineProps<{ overview: Overview }>()
-const MAX_COMMUNITIES = 5
+const MAX_ROWS = 5
 const isWall = inject(IS_WALL, false)
 
 const community = ownCommunity()
@@ -34,16 +35,22 @@ const drawing = computed(() => {
 const hasOutlines = computed(() => !!drawing.value?.[key.value].length)
 const isFictional = computed(() => outlines.value?.features.some(({ properties }) => properties.fictional))
 
+const drawn = computed(() => splitByLevel(props.overview[key.value], tier.value)[0])
+
 const total = computed(() => countNow(props.overview, 'cases'))
-/** The busiest communities, or a community's grids in the order of their codes: ranking them would rank workers. */
-const listed = computed(() =>
-  community
-    ? props.overview.grids
-    : [...props.overview.communities]
-        .sort((a, b) => b.open - a.open || a.group.localeCompare(b.group))
-        .slice(0, MAX_COMMUNITIES),
-)
 const listedTier: Tier = community ? 'grid' : 'community'
+const rows = computed(() => splitByLevel(props.overview[community ? 'grids' : 'communities'], listedTier))
+/** A district may have dozens of streets, so their rows are part of the rest. */
+const wider = computed(() => rows.value[1].filter(({ group }) => tierOf(group) !== 'street'))
+/** The busiest communities, or a community's grids in the order of their codes: ranking them would rank workers. */
+const busiest = computed(() =>
+  community
+    ? rows.value[0]
+    : [...rows.value[0]]
+        .sort((a, b) => b.open - a.open || a.group.localeCompare(b.group))
+        .slice(0, MAX_ROWS - wider.value.length),
+)
+const listed = computed(() => [...busiest.value, ...wider.value])
 const rest = computed(() => listed.value.reduce((left, { open }) => left - open, total.value))
 </script>
 
@@ -58,10 +65,10 @@ const rest = computed(() => listed.value.reduce((left, { open }) => left - open,
         v-if="drawing && hasOutlines"
         :drawing="drawing"
         :tier="tier"
-        :counts="overview[key]"
-        :named="listed.map(({ group }) => group)"
+        :counts="drawn"
+        :named="busiest.map(({ group }) => group)"
       />
-      <Tiles v-else-if="outlines || error" :tier="tier" :counts="overview[key]" />
+      <Tiles v-else-if="outlines || error" :tier="tier" :counts="drawn" />
       <div v-else />
       <table class="table numeric">
         <thead>
@@ -71,12 +78,12 @@ const rest = computed(() => listed.value.reduce((left, { open }) => left - open,
           </tr>
         </thead>
         <tbody>
-          <tr v-for="{ group, open } in listed" :key="group">
-            <th scope="row">{{ shortName(group) }}</th>
+          <tr v-for="({ group, open }, index) in listed" :key="group" :class="{ soft: index >= busiest.length }">
+            <th scope="row">{{ nameRow(group, listedTier, shortName) }}</th>
             <td class="count">
               <FigureLink
                 :value="open"
-                :label="`${shortName(group)} ${figureWords.names.open}`"
+                :label="`${nameRow(group, listedTier, shortName)} ${figureWords.names.open}`"
                 :formula="figureWords.definitions.open"
                 :href="currentCasesUrl({ [listedTier]: group })"
               />

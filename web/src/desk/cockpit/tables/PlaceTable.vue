@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { GroupCount } from '../../../api/types'
 import { figureWords } from '../../../district/figures'
-import { nameOfCode } from '../../../district/names'
+import { nameRow, splitByLevel } from '../../../district/figures/rows'
 import FigureLink from '../FigureLink.vue'
 import { currentCasesUrl } from '../links'
 import { t } from '../words'
@@ -20,12 +20,12 @@ defineProps<{ tier: 'community' | 'grid'; counts: GroupCount[] }>()
       </tr>
     </thead>
     <tbody>
-      <tr v-for="{ group, open, late } in counts" :key="group">
-        <th scope="row">{{ nameOfCode(group) }}</th>
+      <tr v-for="{ group, open, late } in splitByLevel(counts, tier).flat()" :key="group">
+        <th scope="row">{{ nameRow(group, tier) }}</th>
         <td>
           <FigureLink
             :value="open"
-            :label="`${nameOfCode(group)} ${figureWords.names.open}`"
+            :label="`${nameRow(group, tier)} ${figureWords.names.open}`"
             :formula="figureWords.definitions.open"
             :href="currentCasesUrl({ [tier]: group })"
           />
@@ -34,7 +34,7 @@ defineProps<{ tier: 'community' | 'grid'; counts: GroupCount[] }>()
           <FigureLink
             v-if="late"
             :value="late"
-            :label="`${nameOfCode(group)} ${figureWords.names.late}`"
+            :label="`${nameRow(group, tier)} ${figureWords.names.late}`"
             :formula="figureWords.definitions.late"
             :href="currentCasesUrl({ [tier]: group, due: 'late' })"
           />

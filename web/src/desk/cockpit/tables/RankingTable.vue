@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import type { Overview } from '../../../api/types'
 import { figureWords, formatCount } from '../../../district/figures'
-import { nameOfCode } from '../../../district/names'
+import { nameRow, splitByLevel } from '../../../district/figures/rows'
 import { percent } from '../../../words/rate'
 import FigureLink from '../FigureLink.vue'
 import { currentCasesUrl, figureCasesUrl } from '../links'
@@ -18,7 +18,9 @@ const KINDS = {
 } as const
 
 const kind = computed(() => KINDS[props.groups])
-const rows = computed(() => rankingRows(props.overview[props.groups], props.overview[kind.value.figure]))
+const rows = computed(() =>
+  splitByLevel(rankingRows(props.overview[props.groups], props.overview[kind.value.figure]), kind.value.scope).flat(),
+)
 /** Hide ranks if only one group has enough cases: it would be first however badly it does. */
 const hasRanks = computed(() => rows.value.filter(({ rate }) => rate?.rank).length > 1)
 const caseTableUrl = (group: string) =>
@@ -47,14 +49,14 @@ const caseTableUrl = (group: string) =>
       <tbody>
         <tr v-for="{ group, open, late, rate } in rows" :key="group">
           <td>{{ (hasRanks && rate?.rank) || '—' }}</td>
-          <th scope="row" class="name" :title="nameOfCode(group)">
-            {{ groups === 'communities' ? shortName(group) : nameOfCode(group) }}
+          <th scope="row" class="name" :title="nameRow(group, kind.scope)">
+            {{ nameRow(group, kind.scope, groups === 'communities' ? shortName : undefined) }}
           </th>
           <td class="soft">
             <FigureLink
               v-if="rate?.denominator"
               :value="rate.denominator"
-              :label="`${nameOfCode(group)} ${kind.name()}`"
+              :label="`${nameRow(group, kind.scope)} ${kind.name()}`"
               :formula="figureWords.definitions[kind.figure]"
               :href="caseTableUrl(group)"
             >
@@ -68,7 +70,7 @@ const caseTableUrl = (group: string) =>
           <td>
             <FigureLink
               :value="open"
-              :label="`${nameOfCode(group)} ${figureWords.names.open}`"
+              :label="`${nameRow(group, kind.scope)} ${figureWords.names.open}`"
               :formula="figureWords.definitions.open"
               :href="currentCasesUrl({ [kind.scope]: group })"
             />
@@ -76,7 +78,7 @@ const caseTableUrl = (group: string) =>
           <td :class="{ late }">
             <FigureLink
               :value="late"
-              :label="`${nameOfCode(group)} ${figureWords.names.late}`"
+              :label="`${nameRow(group, kind.scope)} ${figureWords.names.late}`"
               :formula="figureWords.definitions.late"
               :href="currentCasesUrl({ [kind.scope]: group, due: 'late' })"
             />
