@@ -43,7 +43,8 @@ class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):
     Work to the earlier of the two times.
 
     `community` and `grid` each hold the code of the narrowest known place at or above their level. If the
-    place is unknown, that is the district's code.
+    place is unknown, that is the district's code. With `place_unconfirmed`, a danger could not wait for
+    anybody to check the place, which was read from the report's words or is its reporter's home.
     """
 
     type: ClassVar[str] = "department.order.offered.v1"
@@ -64,6 +65,7 @@ class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):
     again: int = 0
     state: str = "offered"
     city_due_at: datetime | msgspec.UnsetType = msgspec.UNSET
+    place_unconfirmed: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderChanged(msgspec.Struct, frozen=True, kw_only=True):

@@ -774,9 +774,6 @@ SENTENCES = {
     "regular visits have an interval and a reason": "请填写走访间隔和原因",
     "say how the reporter was contacted": "请选择联系上报人的方式",
     "say in a few words what each number is for": "请写明每个电话的用途，如“值班电话”",
-    "say where it is: lat and long, address_string or address_id": (
-        "请注明地点：lat 和 long、address_string 或 address_id"
-    ),
     "search for 2 to 40 letters, digits or characters": "请输入2至40个字、字母或数字",
     "send the api_key that the district has issued to your program": "请填写本区发给该程序的 api_key",
     "send the service_code of one of the services": "请填写服务列表中的 service_code",
@@ -984,8 +981,9 @@ SENTENCES = {
     ),
     "this person is already on record": "此人已经登记，请查找后修改原档案",
     "this person votes for as many others as the law allows": "此人受托的人数已到法定上限",
-    "this place is not found in the district; send its lat and long": (
-        "在本区找不到这个地点，请填写 lat 和 long"
+    "this position is not in the district": "这个位置不在本区",
+    "the rescuer would learn neither the place nor the words; give the place or write a redaction": (
+        "救援单位既不知道地点，也看不到内容；请先填写地点或写转办稿"
     ),
     "this problem is not split from another": "这个问题不是从其他问题分出来的，无法并回",
     "this rule is for {}": "这条规则适用于其他事项",

@@ -177,6 +177,7 @@ class MentionSource(StrEnum):
     TITLE = "title"
     ADDRESS = "address"
     TEXT = "text"
+    HOME = "home"  # No words: a danger that names no place is likeliest at its reporter's home.
 
 
 class PlaceMention(msgspec.Struct, frozen=True, kw_only=True):

@@ -67,7 +67,7 @@ from gateway.media.upload import UploadRepository, Uploads
 from gateway.media.video import Videos
 from gateway.pending_commands import PendingCommands, SqlPendingCommands
 from gateway.place_labels import index_place_labels
-from gateway.place_names import PlaceNames
+from gateway.place_names import NAMED_TIERS, PlaceNames
 from gateway.policy import compile_policy
 from gateway.restores import Restores, SqlRestores
 from gateway.routes import ALL
@@ -241,11 +241,13 @@ def _fetch_grid_communities(rpc: Rpc) -> Mapping[str, str] | None:
 
 
 def _fetch_place_names(rpc: Rpc) -> PlaceNames | None:
-    """Return the grids and buildings by their names, or None while registry is unavailable."""
-    if (grids := _query_registry(rpc, ListPlaces(tier=Tier.GRID))) is None:
-        return None
-    buildings = _query_registry(rpc, ListPlaces(tier=Tier.BUILDING))
-    return None if buildings is None else _index_places((*grids, *buildings))
+    """Return the places by their names, or None while registry is unavailable."""
+    places: list[PlaceView] = []
+    for tier in NAMED_TIERS:
+        if (found := _query_registry(rpc, ListPlaces(tier=tier))) is None:
+            return None
+        places += found
+    return _index_places(tuple(places))
 
 
 @lru_cache(maxsize=1)

@@ -4,10 +4,9 @@ from collections.abc import Iterable, Iterator
 
 from contracts.intake.hotline_queries import RecogniseDangers
 from contracts.limits import MAX_TEXT_LENGTH
-from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListPlaces
 from gateway.app_services import send_query
-from gateway.place_names import PlaceNames
+from gateway.place_names import NAMED_TIERS, PlaceNames
 
 # Intake reads this much in about a tenth of a second, during which its other requests wait.
 _CHARACTERS_PER_QUERY = 5_000
@@ -29,12 +28,8 @@ def find_dangers(passages: Iterable[str]) -> set[str]:
 
 
 def get_current_places() -> PlaceNames:
-    """Return today's communities, grids and buildings."""
-    return PlaceNames(
-        each
-        for tier in (Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
-        for each in send_query(ListPlaces(tier=tier))
-    )
+    """Return today's places, from the district to its buildings."""
+    return PlaceNames(each for tier in NAMED_TIERS for each in send_query(ListPlaces(tier=tier)))
 
 
 def _split_into_batches(passages: Iterable[str]) -> Iterator[tuple[str, ...]]:

@@ -36,19 +36,24 @@ class Gazetteer:
         return None
 
     def mentions(self, text: str) -> Iterator[tuple[str, set[str]]]:
-        """Yield each known name in a text with its codes.
+        """Yield each known name in a text with its codes."""
+        text = make_searchable(text)
+        return ((text[start:end], self._codes[text[start:end]]) for start, end in self.find_spans(text))
+
+    def find_spans(self, text: str) -> Iterator[tuple[int, int]]:
+        """Yield the start and end of each known name in a text that is already searchable.
 
         If several names start at the same position, only the longest is yielded.
         """
-        text, end = make_searchable(text), 0
+        end = 0
         for start, first in enumerate(text):
             if start < end or _splits_number(text, start):
                 continue
             for length in self._lengths.get(first, ()):
                 name = text[start : start + length]
                 if name in self._codes and not _splits_number(text, start + length):
-                    end = start + length
-                    yield name, self._codes[name]
+                    end = start + len(name)
+                    yield start, end
                     break
 
 

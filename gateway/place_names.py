@@ -1,14 +1,19 @@
-"""Finds the district's buildings and grids in the words of a report. Pure."""
+"""Finds the district's places in the words of a report. Pure."""
 
 import re
+from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import NamedTuple
 
 from chassis.tables.addresses import BUILDING, make_searchable
 from contracts.registry.events import Tier
 from contracts.registry.views.reference import PlaceView
+from contracts.vocabulary import MentionSource, PlaceMention
+from gateway.area_names import AreaNames, Mention, Role
 from gateway.gazetteer import Gazetteer, NumberIndex
 
+NAMED_TIERS = (Tier.DISTRICT, Tier.STREET, Tier.COMMUNITY, Tier.GRID, Tier.BUILDING)
 _ESTATE = "小区"
 _NUMBER = f"(?<![0-9])(?:[a-z]?[0-9]+|[a-z]){BUILDING}"
 _NUMBERED = re.compile(f"(.+?) ?({_NUMBER})")
@@ -20,15 +25,32 @@ _ALIASES = re.compile("(?:又名|俗称|原名)[:：]?(.+)")
 _MIN_ESTATE_LENGTH = 3
 
 
+class Reading(NamedTuple):
+    """The code of the narrowest place that some texts name for certain, with the `words` that name it.
+
+    `position` says which of the texts has them.
+    """
+
+    code: str
+    position: int
+    words: str
+
+
 class PlaceNames:
-    """The buildings and grids of the district, indexed by every name that people use for them."""
+    """The streets, communities, grids and buildings, indexed by every name that people use for them."""
 
     def __init__(self, places: Iterable[PlaceView]) -> None:
         given = list(places)
-        self._places = {each.code: each for each in given if each.tier != Tier.COMMUNITY}
-        self._numbered = NumberIndex((each.number, each.code) for each in given if each.tier == Tier.GRID)
-        self._only_grids = _OnlyGrids(given)
-        self.grids = frozenset(code for code, each in self._places.items() if each.tier == Tier.GRID)
+        self._places = {each.code: each for each in given if each.tier in {Tier.GRID, Tier.BUILDING}}
+        streets = {each.code for each in given if each.tier == Tier.STREET}
+        self._parents = {
+            each.code: each.parent if each.code in self._places or each.parent in streets else None
+            for each in given
+            if each.tier != Tier.DISTRICT
+        }
+        areas = (each for each in given if each.code not in self._places)
+        self._areas = AreaNames((name, each) for each in areas for name in _list_names(each))
+        self._numbered = NumberIndex((each.number, each.code) for each in given if each.tier != Tier.BUILDING)
         self._by_number: dict[str, set[str]] = defaultdict(set)
         self._by_estate: dict[str, set[str]] = defaultdict(set)
         self._estates_of_grid: dict[str, set[str]] = defaultdict(set)
@@ -43,6 +65,92 @@ class PlaceNames:
                     self._estates_of_grid[get_grid_code(place)].add(estate)
                     names += ((each, code) for each in _list_spellings(estate, number))
         self._gazetteer = Gazetteer(names)
+
+    def read(self, texts: Sequence[str], *, within: str | None = None) -> Reading | None:
+        """Return the narrowest place that is certainly the place of the matter, or None.
+
+        The place that is named first counts, unless it is the writer's home and the matter is said to be
+        elsewhere. Other names only narrow it down. Namesakes, a list of places or an estate in several grids
+        give the place that contains them all. With `within`, only what lies inside that place is returned.
+        """
+        area, role = self._choose_area([self._areas.read(each) for each in texts], within)
+        inside = self._read_buildings(texts, area.code if area else within)
+        return inside or (self._read_buildings(texts, within) if role is Role.HOME else None) or area
+
+    def read_cell(self, cell: str) -> str | None:
+        """Return the place that a column for the place states by its name or code, or None."""
+        if code := self._numbered.find(cell) or (cell if cell in self._parents else None):
+            return self._to_area(code)
+        area, _ = self._choose_area([self._areas.read_cell(cell)], None)
+        found = self._read_buildings([cell], area.code if area else None) or area
+        return found.code if found else None
+
+    def find_mention(
+        self, parts: Mapping[MentionSource, str], *, within: str | None = None
+    ) -> PlaceMention | None:
+        """Return the place that the parts of a report name, and where they name it."""
+        if (found := self.read(list(parts.values()), within=within)) is None:
+            return None
+        source, text = list(parts.items())[found.position]
+        start, end = _locate(found.words, text)
+        return PlaceMention(code=found.code, source=source, start=start, end=end)
+
+    def _contains(self, outer: str | None, inner: str) -> bool:
+        return outer is None or outer in self._trace(inner)
+
+    def _choose_area(
+        self, mentions: Sequence[Iterable[Mention]], within: str | None
+    ) -> tuple[Reading | None, Role | None]:
+        """Return the street or community of the matter, and what it is to the writer."""
+        groups = self._group(mentions, within)
+        if not groups:
+            return None, None
+        at, first = groups[0]
+        if first.role is Role.HOME:
+            at, first = next((each for each in groups if each[1].role is Role.MATTER), groups[0])
+        if (code := self._find_common(first.codes)) is None or code == within:
+            return None, None
+        # The first name may have been a list of villages, of which a later one is no likelier.
+        for later, each in groups if len(first.codes) == 1 else ():
+            if (other := self._find_common(each.codes)) and other != code and self._contains(code, other):
+                return Reading(other, later, each.words), first.role
+        return Reading(code, at, first.words), first.role
+
+    def _group(self, mentions: Sequence[Iterable[Mention]], within: str | None) -> list[tuple[int, Mention]]:
+        """Settle namesakes by the places that are named for certain, and make one mention of each list."""
+        named = [(at, each) for at, found in enumerate(mentions) for each in found]
+        certain = {code for _, each in named if len(each.codes) == 1 for code in each.codes}
+        groups: list[tuple[int, Mention]] = []
+        for at, mention in named:
+            codes = {each for each in mention.codes if each != within and self._contains(within, each)}
+            codes = {each for each in codes if not certain.isdisjoint(self._trace(each))} or codes
+            if mention.is_joined and groups:
+                first, earlier = groups[-1]
+                groups[-1] = first, earlier._replace(codes=earlier.codes | codes)
+            elif codes:
+                groups.append((at, mention._replace(codes=frozenset(codes))))
+        return groups
+
+    def _read_buildings(self, texts: Sequence[str], within: str | None) -> Reading | None:
+        """Return the place that contains the buildings, or else the grids, that the texts name in an area."""
+        named = [each for each in self.find(texts) if self._contains(within, each.code)]
+        codes = {each.code for each in named if each.tier == Tier.BUILDING} or {each.code for each in named}
+        if (code := self._find_common(map(self._to_area, codes))) is None or code == within:
+            return None
+        mentions = ((at, each) for at, text in enumerate(texts) for each in self._gazetteer.mentions(text))
+        return next(Reading(code, at, words) for at, (words, named) in mentions if named & codes)
+
+    def _to_area(self, code: str) -> str:
+        return get_grid_code(self._places[code]) if code in self._places else code
+
+    def _find_common(self, codes: Iterable[str]) -> str | None:
+        """Return the narrowest place below the district that contains all the given ones."""
+        first, *others = [self._trace(each) for each in codes] or [[]]
+        return next((code for code in first if all(code in each for each in others)), None)
+
+    def _trace(self, code: str | None) -> list[str]:
+        """Return a place and those above it, without the district."""
+        return [code, *self._trace(self._parents.get(code))] if code else []
 
     def find(self, texts: Sequence[str], *, near: str | None = None) -> list[PlaceView]:
         """Return the places that the texts may refer to, in the order in which they are named.
@@ -61,36 +169,17 @@ class PlaceNames:
         nearby = {code for estate in estates for code in self._by_estate[estate] & numbered}
         return [self._places[code] for code in named or sorted(nearby)]
 
-    def grid(self, texts: Sequence[str]) -> str | None:
-        """Return the grid that contains all the places that the texts may refer to, or None."""
-        grids = {get_grid_code(each) for each in self.find(texts)}
-        return grids.pop() if len(grids) == 1 else None
-
-    def find_stated_grid(self, place: str, texts: Sequence[str]) -> str | None:
-        """Return the grid of a row whose column for a grid or community says `place`, or None.
-
-        That may be a grid's own code. If the `texts` name nothing, it may be a community with one grid.
-        """
-        numbered, only = self._numbered.find(place), self._only_grids.find(place)
-        # A community and a grid elsewhere may have the same code.
-        is_clear = only in (None, numbered) and not (only is None and self._only_grids.has_number(place))
-        if numbered and is_clear:
-            return numbered
-        return self.grid((place, *texts)) or (None if numbered else only)
-
-    def guess_grid(self, texts: Sequence[str], *, among: Collection[str] = ()) -> str:
-        """Guess the grid of a danger in an unclear place: a grid that the texts may mean, or the first."""
-        named = (each for each in map(get_grid_code, self.find(texts)) if not among or each in among)
-        return next(named, min(among or self.grids, default=""))
-
     def contradict(self, texts: Sequence[str], *, grid: str, building: str | None = None) -> bool:
         """Return whether a text names places, none of which is the place where the report is filed."""
 
         def agrees(place: PlaceView) -> bool:
-            return place.code in {grid, building} if building else get_grid_code(place) == grid
+            return place.code in {grid, building} if building else self._contains(grid, place.code)
 
         named = (self.find([text], near=grid) for text in texts)
-        return any(places and not any(map(agrees, places)) for places in named)
+        if any(places and not any(map(agrees, places)) for places in named):
+            return True
+        area, _ = self._choose_area([self._areas.read(each) for each in texts], None)
+        return area is not None and not (self._contains(area.code, grid) or self._contains(grid, area.code))
 
     def _find_named(self, text: str, numbered: set[str]) -> list[str]:
         """Return the codes of the places that a text names.
@@ -98,37 +187,30 @@ class PlaceNames:
         An estate or a grid is left out if the text also names a place inside it.
         """
         mentions = dict(self._gazetteer.mentions(text)).values()
-        narrowest = (each for each in mentions if not any(other < each for other in mentions))
+        by_member = defaultdict[str, list[set[str]]](list)
+        for each in mentions:
+            by_member[min(each)].append(each)
+        narrowest = (
+            each for each in mentions if not any(other < each for code in each for other in by_member[code])
+        )
         places = {code: self._places[code] for each in narrowest for code in _narrow(sorted(each), numbered)}
         inside = [code for code, place in places.items() if place.parent in places]
         return inside or list(places)
 
 
-class _OnlyGrids:
-    """The grids that are the only one of their community, by the community's name or own code."""
-
-    def __init__(self, places: Sequence[PlaceView]) -> None:
-        communities = [each for each in places if each.tier == Tier.COMMUNITY]
-        self._numbers = NumberIndex((each.number, each.code) for each in communities)
-        self._names = Gazetteer((name, each.code) for each in communities for name in _list_names(each))
-        self._grids = defaultdict[str | None, list[str]](list)
-        for each in places:
-            if each.tier == Tier.GRID and each.parent:
-                self._grids[each.parent].append(each.code)
-
-    def has_number(self, text: str) -> bool:
-        """Return whether a text is the own code of any community."""
-        return self._numbers.find(text) is not None
-
-    def find(self, text: str) -> str | None:
-        """Return the only grid of the community that a text names, or None."""
-        grids = self._grids.get(self._numbers.find(text) or self._names.find([text]), [])
-        return grids[0] if len(grids) == 1 else None
-
-
 def get_grid_code(place: PlaceView) -> str:
     """Return the code of a grid, or of a building's grid."""
     return place.parent if place.tier == Tier.BUILDING and place.parent else place.code
+
+
+def _locate(words: str, text: str) -> tuple[int, int]:
+    """Return where searchable words stand in the text as it was typed, or an empty range."""
+    if (start := text.find(words)) >= 0:
+        return start, start + len(words)
+    end = bisect_left(range(len(text) + 1), 1, key=lambda at: words in make_searchable(text[:at]))
+    if end > len(text):
+        return 0, 0
+    return bisect_left(range(end), 1, key=lambda at: words not in make_searchable(text[at:end])) - 1, end
 
 
 def _narrow(codes: list[str], to: set[str]) -> list[str]:

@@ -88,7 +88,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     danger to its rescuer. `restriction` says who may read the case.
     `possible` marks a danger that is not certain. `submitter_id` is the resident who sent an application from
     home; its reporter is the applicant. `meaning` is the one that the category's code had when the case got
-    it, and is absent for the first.
+    it, and is absent for the first. `place_unconfirmed` marks a danger's place that nobody has stated.
     """
 
     type: ClassVar[str]
@@ -106,6 +106,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     possible: bool | UnsetType = UNSET
     submitter_id: UUID | UnsetType = UNSET
     meaning: int | UnsetType = UNSET
+    place_unconfirmed: bool | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):

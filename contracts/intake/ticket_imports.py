@@ -33,7 +33,6 @@ class SheetCause(StrEnum):
     DUE = "due"
     REPORTED = "reported"
     CLOSED = "closed"
-    PLACE = "place"
     PHONE = "phone"
     REFUSED = "refused"
     SURPLUS = "surplus"
@@ -47,7 +46,6 @@ class SheetFault(msgspec.Struct, frozen=True, kw_only=True):
     row: int
     cause: SheetCause
     value: str = ""
-    address: str = ""  # of a row whose grid is not known
 
 
 class RewordedTicket(msgspec.Struct, frozen=True, kw_only=True):

@@ -13,21 +13,18 @@ from chassis.principal import PROGRAM_NAME
 from chassis.refusal import Forbidden, Invalid
 from chassis.rpc_client import RemoteRefusal
 from contracts.intake.commands.cases import ReportCase
-from contracts.intake.guessed_place import mark_as_guessed
 from contracts.intake.queries import ListPublishedCases
 from contracts.intake.views.cases import Channel
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
 from contracts.registry.commands.people import NoteCaller
-from contracts.registry.events import Tier
-from contracts.registry.queries.reference import FindGrid, ListPlaces
+from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.reference import CategoryView
-from contracts.vocabulary import Point
+from contracts.vocabulary import MentionSource, PlaceMention, Point
 from gateway.app_services import app_services, principal, send_command, send_query, system_time
 from gateway.auth.sessions import PROGRAM, Caller
-from gateway.emergencies import find_dangers, get_current_places, split_into_passages
+from gateway.emergencies import find_dangers, split_into_passages
 from gateway.http.headers import derived_id
 from gateway.http.parsing import is_code
-from gateway.place_names import PlaceNames
 
 # A repeat of the same report within this time makes no second case.
 _SAME_WITHIN = timedelta(hours=1)
@@ -72,10 +69,14 @@ def report(sent: Form, category: CategoryView) -> str:
         _report_text(form, category),
         _parse_position(form),
     )
+    place = _find_place(form, point)
+    if point is not None and place is None:
+        raise Invalid("this position is not in the district")
     command = ReportCase(
         command_id=command_id,
         case_id=derived_id(command_id, "case"),
-        found_grid=_find_grid(form, point),
+        found_grid=place or msgspec.UNSET,
+        mention=_find_mention(form["address_string"], text, within=place),
         text=text,
         # The same for a repeat: a command with other content would be refused.
         occurred_at=hour,
@@ -106,16 +107,14 @@ def report_danger(sent: Form) -> str | None:
         point = _parse_position(form)
     with suppress(RemoteRefusal):
         caller = _register_caller(form, command_id) if form["phone"] else None
-    try:
-        grid = _find_grid(form, point)
-    except Invalid:
-        grid, address = get_current_places().guess_grid((address, description)), mark_as_guessed(address)
+    place, text = _find_place(form, point), next(each for each in passages if each in found)
     command = ReportCase(
         # Intake may have stored its refusal of the whole report.
         command_id=derived_id(command_id, "danger"),
         case_id=derived_id(command_id, "case"),
-        found_grid=grid,
-        text=next(each for each in passages if each in found),
+        found_grid=place or msgspec.UNSET,
+        mention=_find_mention(address[:MAX_PLACE_LENGTH], text, within=place),
+        text=text,
         occurred_at=hour,
         channel=Channel.HOTLINE,
         point=point,
@@ -179,24 +178,19 @@ def _parse_position(form: Form) -> Point | None:
     return Point(longitude_deg=longitude, latitude_deg=latitude)
 
 
-def _find_grid(form: Form, point: Point | None) -> str:
-    """Return the grid of a report.
-
-    It is taken from `address_id`, else from the position, else from a building that the address names.
-    """
-    if point is None and not form["address_id"] and not form["address_string"]:
-        raise Invalid("say where it is: lat and long, address_string or address_id")
+def _find_place(form: Form, point: Point | None) -> str | None:
+    """Return the place that a report states: by `address_id`, else by its position, else by its address."""
     grid = send_query(FindGrid(building=form["address_id"])).grid if is_code(form["address_id"]) else None
     if grid is None and point is not None:
         grid = send_query(FindGrid(points=(point,))).grid
-    if grid is None and form["address_string"]:
-        grid = _find_grid_by_address(form["address_string"])
-    if grid is None:
-        raise Invalid("this place is not found in the district; send its lat and long")
-    return grid
+    names = app_services().place_names.get()
+    return grid or (names.read_cell(form["address_string"]) if names else None)
 
 
-def _find_grid_by_address(address: str) -> str | None:
-    """Return the grid of the buildings that an address names, or else the grid that it names."""
-    tiers = (send_query(ListPlaces(tier=tier)) for tier in (Tier.BUILDING, Tier.GRID))
-    return next(filter(None, (PlaceNames(places).grid([address]) for places in tiers)), None)
+def _find_mention(address: str, text: str, *, within: str | None) -> PlaceMention | msgspec.UnsetType:
+    """Return a place that the words name inside the stated one."""
+    names, parts = (
+        app_services().place_names.get(),
+        {MentionSource.ADDRESS: address, MentionSource.TEXT: text},
+    )
+    return (names and names.find_mention(parts, within=within)) or msgspec.UNSET

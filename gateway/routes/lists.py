@@ -62,7 +62,11 @@ def enrich_automatic(found: AutomaticCases) -> AutomaticCases:
 
 def enrich_dangers(found: OpenDangers) -> OpenDangers:
     """Return open dangers with the names of their places and departments."""
-    codes = (code for each in found.items for code in (each.community, each.grid, each.lead, each.moves_to))
+    codes = (
+        code
+        for each in found.items
+        for code in (each.community, each.grid, each.unconfirmed_place or None, each.lead, each.moves_to)
+    )
     return msgspec.structs.replace(found, names=get_names_by_code(codes))
 
 

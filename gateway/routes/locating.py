@@ -4,14 +4,12 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from chassis.rpc_client import NoAnswer, ServiceUnavailable
-from contracts.intake.guessed_place import mark_as_guessed
 from contracts.limits import MAX_PLACE_LENGTH, MAX_TEXT_LENGTH
-from contracts.registry.events import Tier
-from contracts.registry.queries.reference import FindGrid, ListPlaces
+from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.reference import GridFound, PlaceView
-from contracts.vocabulary import Evidence, Point, Role
+from contracts.vocabulary import Evidence, MentionSource, PlaceMention, Point, Role
 from gateway.app_services import app_services, principal, send_query
-from gateway.emergencies import find_dangers, get_current_places
+from gateway.emergencies import find_dangers
 from gateway.place_names import get_grid_code
 
 
@@ -27,15 +25,15 @@ def locate_report(report: Mapping[str, Any]) -> dict[str, Any]:
 def locate_and_check_report(report: Mapping[str, Any]) -> dict[str, Any]:
     """Return the looked-up fields, with `place_in_doubt` if an unclear place bars automatic dispatch.
 
-    A danger to life without a place gets a provisional grid, and an address that says so.
+    A report without a sure place gets the `mention` of the place that its words name. For a danger, the
+    reporter's home is no more than that.
     """
-    found = _locate(report)
+    is_call = principal().has(Role.HOTLINE)
+    # Of a call, only the address that the hotline has asked for states a place.
+    found = _locate({**report, "text": ""} if is_call else report)
     fields, grid, chosen = _to_fields(report, found), found.grid, found.place
-    if (not grid or found.by_home) and _is_danger(report):
-        return {
-            "found_grid": grid or _choose_stand_in(report),
-            "address": mark_as_guessed(report.get("address", "")),
-        }
+    if not grid or found.by_home:
+        fields |= _mention_place(report, home=grid)
     if not grid or report.get("category") or report.get("danger"):
         return fields
     building = chosen.building.code if chosen else report.get("building") or None
@@ -60,15 +58,16 @@ def _is_danger(report: Mapping[str, Any]) -> bool:
     return bool(report.get("danger") or find_dangers(_get_place_texts(report)))
 
 
-def _choose_stand_in(report: Mapping[str, Any]) -> str:
-    """Return the likeliest of the grids in which the caller may report, whatever her home."""
-    is_confined = principal().has(Role.CLERK) and not principal().has(Role.HOTLINE)
-    own = (
-        send_query(ListPlaces(tier=Tier.GRID, parent=principal().scope.get("community")))
-        if is_confined
-        else ()
-    )
-    return get_current_places().guess_grid(_get_place_texts(report), among=[each.code for each in own])
+def _mention_place(report: Mapping[str, Any], *, home: str | None) -> dict[str, PlaceMention]:
+    """Return the field for the place that a report's words name, unless the reporter's `home` lies there."""
+    names = app_services().place_names.get()
+    address, text = _get_place_texts(report)
+    mention = names and names.find_mention({MentionSource.ADDRESS: address, MentionSource.TEXT: text})
+    if home and not (mention and _is_in_doubt(report, grid=home, building=None)):
+        mention = (
+            PlaceMention(code=home, source=MentionSource.HOME, start=0, end=0) if _is_danger(report) else None
+        )
+    return {"mention": mention} if mention else {}
 
 
 def _is_in_doubt(report: Mapping[str, Any], *, grid: str, building: str | None) -> bool:
@@ -84,12 +83,8 @@ def locate_correction(correction: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def locate_question(question: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the grids that a question mentions, as a field for its command.
-
-    They are needed if the question turns out to describe a danger to life.
-    """
-    named = find_named_places(question, near=question.get("grid") or None)
-    return {"named_grids": tuple(dict.fromkeys(map(get_grid_code, named)))} if named else {}
+    """Return the place that a question names, in case it turns out to describe a danger to life."""
+    return _mention_place(question, home=None)
 
 
 def find_named_places(report: Mapping[str, Any], near: str | None) -> list[PlaceView]:
@@ -115,11 +110,11 @@ def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
         return GridFound(grid=None)
     points = [report["point"]] if report.get("point") else []
     files = (each for name in ("evidence", "before", "after") for each in report.get(name, ()))
-    return _guess_grid(report, (*points, *_read_positions(files)))
+    return _infer_grid(report, (*points, *_read_positions(files)))
 
 
-def _guess_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> GridFound:
-    """Guess a report's grid from its position, its text and the reporter's home.
+def _infer_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> GridFound:
+    """Infer a report's grid from its position, its text and the reporter's home.
 
     A position away from home is preferred, then a place that the text names, then the home.
     """

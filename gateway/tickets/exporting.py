@@ -15,10 +15,8 @@ from contracts.registry.events import Tier
 from contracts.registry.queries.district import GetDistrict
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
 from gateway.app_services import send_query
-from gateway.emergencies import get_current_places
 from gateway.tickets import planning, reply_text, workbook
 from gateway.tickets.labels import Labels, build_labels
-from gateway.tickets.placing import Placing
 from gateway.tickets.sheet import Sheet
 
 # This many of the longest results still fit into one message.
@@ -37,13 +35,11 @@ def export_sheet(sheet: Sheet) -> bytes:
     owners = {normalise_ticket_number(each.number): each.row for each in reversed(ranked)}
     returning = (row for row in owners.values() if row in planned.returns and planned.matches[row].case_id)
     rejected = {each.row for each in planning.fetch_changes(planned, returning, uuid4()) if each.returned}
-    written, placing = {}, Placing(get_current_places(), {})
+    written = {}
     for each in tickets:
         key, cause = normalise_ticket_number(each.number), causes.get(each.row)
         if cause is None and planned.matches[each.row].other_text is not None:
             cause = SheetCause.OTHER_TEXT
-        elif cause is None and key not in known and not placing.find_grid(each):
-            cause = SheetCause.PLACE
         if key in known and owners[key] == each.row and cause is not SheetCause.OTHER_TEXT:
             written[each.row] = workbook.format_new_return(known[key]) if each.row in rejected else cells[key]
         else:

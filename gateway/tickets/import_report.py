@@ -40,13 +40,6 @@ class WaitingDanger(msgspec.Struct, frozen=True, kw_only=True):
     known: bool
 
 
-class UnplacedTicket(msgspec.Struct, frozen=True, kw_only=True):
-    """A new ticket that has no case until its grid is chosen."""
-
-    ticket: str
-    due_at: datetime | None
-
-
 class QuotingTicket(msgspec.Struct, frozen=True, kw_only=True):
     """A new ticket, and the `earlier` ones whose numbers it quotes."""
 
@@ -74,7 +67,7 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     saying that it is returned; their cases stay as they are. So do those of `unclear_returns`: the district
     has refused, withdrawn or sent back these tickets, so the return in the row may be its own.
 
-    `unplaced` has the tickets with the fault `place`. A dry run lists the `deadline_changes`.
+    A dry run lists the `deadline_changes`.
 
     A row in which a life may be in danger is imported first, and gets `warnings` instead of `faults`. It is
     listed in `dangers` if this request has raised the danger, and in `waiting_dangers` until then. Other rows
@@ -107,5 +100,4 @@ class SheetReport(msgspec.Struct, frozen=True, kw_only=True):
     linked: tuple[QuotingTicket, ...] = ()
     postponed: tuple[int, ...] = ()
     unclear_returns: tuple[ReturnedTicket, ...] = ()
-    unplaced: tuple[UnplacedTicket, ...] = ()
     deadline_changes: tuple[RescheduledTicket, ...] = ()

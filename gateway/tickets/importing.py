@@ -30,7 +30,7 @@ from contracts.procedures import Procedure
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
-from gateway.app_services import app_services, send_command, send_query
+from gateway.app_services import send_command, send_query
 from gateway.emergencies import get_current_places
 from gateway.http.headers import derived_id
 from gateway.tickets import parsing, planning
@@ -39,12 +39,11 @@ from gateway.tickets.import_report import (
     RowSample,
     SheetReport,
     TicketDanger,
-    UnplacedTicket,
     WaitingDanger,
 )
 from gateway.tickets.labels import CodeFinder
 from gateway.tickets.parsing import TicketRow
-from gateway.tickets.placing import Entry, Placing, place_entries
+from gateway.tickets.placing import Entry, Placing, list_entries
 from gateway.tickets.planning import PlannedSheet
 from gateway.tickets.sheet import Sheet, build_column_mapping
 
@@ -60,14 +59,15 @@ _Change = UpdateTicket | ReturnTicket | AddTicketChanges | ChangeTicketDeadline
 def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run: bool) -> SheetReport:
     """Report the dangers, create a case for each new ticket, and apply the changes to known tickets.
 
-    `grids` has the grids that were chosen by hand, by row number.
+    `grids` has the codes of places that the sender states, by row number.
     """
     planned = planning.fetch_plan(sheet, with_dangers=True)
     plan, tickets, urgent = planned.plan, planned.tickets, planned.dangers
-    entries, unplaced = place_entries(plan, tickets, urgent, Placing(get_current_places(), grids))
-    new = {each.row for _, _, each, _ in entries if each.is_new and each.owner == each.row}
+    placing = Placing(get_current_places(), grids)
+    entries = list_entries(plan, tickets, urgent, placing)
+    new = {each.row for _, each, _ in entries if each.is_new and each.owner == each.row}
     changes = planning.fetch_changes(planned, sorted(plan.known | (new & planned.returns.keys())), key)
-    found = (*plan.faults, *unplaced, *(fault for each in urgent.values() for fault in each.faults))
+    found = (*plan.faults, *(fault for each in urgent.values() for fault in each.faults))
     faults, taken = [each for each in found if each.row not in urgent], {*urgent, *plan.accepted}
     warnings = [each for each in dict.fromkeys(found) if each.row in urgent]
     warnings += parsing.list_warnings(each for each in planned.sheet.lines if each.number in taken)
@@ -76,7 +76,7 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     else:
         if sheet.is_file:
             _save_columns(sheet, SheetKind.TICKETS, key)
-        report = _run_import(sheet, entries, changes, faults, key)
+        report = _run_import(sheet, entries, changes, faults, key=key, placing=placing)
     samples = (
         RowSample(
             number=each.number,
@@ -86,13 +86,11 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
         )
         for each in (tickets[row] for row in plan.accepted[:_SAMPLES])
     )
-    waiting = (tickets[row] for row in sorted(each.row for each in unplaced) if row not in urgent)
     return msgspec.structs.replace(
         report,
         rows=len(tickets),
         postponed=tuple(each.row for each in changes if each.is_postponed),
         unclear_returns=tuple(each.unclear_return for each in changes if each.unclear_return),
-        unplaced=tuple(UnplacedTicket(ticket=each.number, due_at=each.due_at) for each in waiting),
         known=len(tickets) - report.new - report.faulty - report.left,
         samples=tuple(samples),
         reworded=tuple(each.reworded for each in changes if each.reworded),
@@ -123,7 +121,13 @@ def _preview_import(
 
 
 def _run_import(
-    sheet: Sheet, entries: list[Entry], changes: list[TicketChange], faults: list[SheetFault], key: UUID
+    sheet: Sheet,
+    entries: list[Entry],
+    changes: list[TicketChange],
+    faults: list[SheetFault],
+    *,
+    key: UUID,
+    placing: Placing,
 ) -> SheetReport:
     """Send the plan's commands until the time is up, and report what was done and what is left."""
     waiting = {each.ticket.row: each for each in entries}
@@ -135,7 +139,7 @@ def _run_import(
     while rows and (not (done or sent) or time.monotonic() < until):
         row = rows.popleft()
         if entry := waiting.pop(row, None):
-            if (receipt := _import_entry(entry, key, faults)) is None:
+            if (receipt := _import_entry(entry, placing, key, faults)) is None:
                 continue
             done.append((entry, receipt))
         for command in _list_commands(change) if (change := pending.get(row)) else ():
@@ -209,23 +213,26 @@ def _list_waiting_dangers(entries: Sequence[Entry]) -> tuple[WaitingDanger, ...]
     )
 
 
-def _import_entry(entry: Entry, key: UUID, faults: list[SheetFault]) -> TicketReceipt | None:
+def _import_entry(
+    entry: Entry, placing: Placing, key: UUID, faults: list[SheetFault]
+) -> TicketReceipt | None:
     """Send a row to intake as a ticket or a danger. If it is invalid, add a fault and return None."""
-    ticket, grid, planned, danger = entry
+    ticket, planned, danger = entry
     command_id = derived_id(key, f"danger {ticket.row}" if danger else f"ticket {ticket.number}")
-    names = app_services().place_names.get()
+    place = placing.place(ticket)
     command = ImportTicket(
         command_id=command_id,
         case_id=derived_id(command_id, "case"),
         ticket=ticket.number,
         due_at=ticket.due_at,
         occurred_at=ticket.reported_at,
-        grid=grid,
+        grid=place.code,
+        mention=place.mention or msgspec.UNSET,
         text=ticket.text,
         address=ticket.address,
         caller=_note_caller(ticket, derived_id(command_id, "caller"), faults) if planned.is_new else None,
         confidential=ticket.confidential,
-        place_in_doubt=names is None or names.contradict((ticket.address, ticket.text), grid=grid),
+        place_in_doubt=place.in_doubt,
         displaces=planned.displaces or msgspec.UNSET,
         urgency=ticket.urgency or msgspec.UNSET,
         quotes=planned.quotes or msgspec.UNSET,

@@ -1,73 +1,83 @@
-"""Finds the grids of the rows that are to be imported. Pure."""
+"""Finds the places of the rows that are to be imported. Pure."""
 
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from contracts.intake.guessed_place import mark_as_guessed
-from contracts.intake.ticket_imports import ImportPlan, PlannedRow, SheetCause, SheetFault
-from contracts.limits import EXCERPT_CHARACTERS
+from msgspec.structs import replace
+
+from contracts.intake.ticket_imports import ImportPlan, PlannedRow
+from contracts.intake.titles import add_title
+from contracts.limits import MAX_PLACE_LENGTH
+from contracts.registry.events import UNKNOWN_PLACE
+from contracts.vocabulary import MentionSource, PlaceMention
 from gateway.place_names import PlaceNames
 from gateway.tickets import parsing
 from gateway.tickets.dangers import DangerRow
 from gateway.tickets.parsing import TicketRow
 
 
+class Placement(NamedTuple):
+    """The place that a ticket's own columns state, and a narrower one that its title or text names."""
+
+    code: str
+    mention: PlaceMention | None
+    in_doubt: bool
+
+
 class Placing(NamedTuple):
-    """Finds the grid of a ticket, by the district's place `names` or as `chosen` by hand for its row."""
+    """Finds the place of a ticket, by the district's `names` or as a program has `chosen` for its row."""
 
     names: PlaceNames
     chosen: Mapping[str, str]
 
-    def find_grid(self, ticket: TicketRow) -> str | None:
-        """Return the grid of a ticket, if it is known."""
-        by_code = ticket.place if ticket.place in self.names.grids else None
-        grid = (
-            self.chosen.get(str(ticket.row))
-            or by_code
-            or self.names.find_stated_grid(ticket.place, (ticket.address, ticket.text))
+    def place(self, ticket: TicketRow) -> Placement:
+        """Return where a ticket lies; that may be unknown."""
+        stated = self.names.read_cell(self.chosen.get(str(ticket.row), ""))
+        if stated is None:
+            stated = self.names.read_cell(ticket.place)
+            by_address = self.names.read([ticket.address], within=stated)
+            stated = by_address.code if by_address else stated or self.names.read_cell(ticket.address)
+        parts = {
+            MentionSource.ADDRESS: ticket.address,
+            MentionSource.TITLE: ticket.title,
+            MentionSource.TEXT: ticket.text,
+        }
+        mention = self.names.find_mention(parts, within=stated)
+        if mention and mention.source is MentionSource.TEXT:
+            # The case's text begins with the title.
+            shift = len(add_title(ticket.title, ticket.text)) - len(ticket.text)
+            mention = replace(mention, start=mention.start + shift, end=mention.end + shift)
+        return Placement(
+            stated or UNKNOWN_PLACE,
+            mention,
+            in_doubt=stated is not None and self.names.contradict(list(parts.values()), grid=stated),
         )
-        return grid if grid in self.names.grids else None
 
 
 class Entry(NamedTuple):
     """A row that goes to intake as `planned`, as a ticket or a `danger`."""
 
     ticket: TicketRow
-    grid: str
     planned: PlannedRow
     danger: DangerRow | None
 
 
-def place_entries(
+def list_entries(
     plan: ImportPlan, tickets: Mapping[int, TicketRow], dangers: Mapping[int, DangerRow], placing: Placing
-) -> tuple[list[Entry], list[SheetFault]]:
-    """Give the plan's entries their grids, guessing that of a danger; a new ticket without one is a fault."""
-    entries, faults = [], []
+) -> list[Entry]:
+    """Return the plan's entries, giving each danger whatever the file says of its place."""
+    entries = []
     for each in plan.entries:
         ticket, danger = tickets[each.row]._replace(number=each.number), dangers.get(each.row)
-        grid = placing.find_grid(ticket)
-        if grid is None and each.is_new and each.owner == each.row:
-            faults.append(_build_place_fault(ticket))
-        if grid is None and danger and each.owner is not None and not ticket.address:
+        if danger and each.owner is not None and not ticket.address and _is_unplaced(ticket, placing):
             ticket = ticket._replace(address=tickets[each.owner].address, place=tickets[each.owner].place)
-            grid = placing.find_grid(ticket)
-        if grid is None and danger:
-            grid = placing.names.guess_grid(_get_place_texts(ticket))
+        if danger and ticket.place and placing.names.read_cell(ticket.place) is None:
             address = parsing.remove_caller(f"{ticket.place} {ticket.address}", danger.line)
-            ticket = ticket._replace(address=mark_as_guessed(address))
-        if grid is not None:
-            entries.append(Entry(ticket, grid, each, danger))
-    return entries, faults
+            ticket = ticket._replace(address=address.strip()[:MAX_PLACE_LENGTH])
+        entries.append(Entry(ticket, each, danger))
+    return entries
 
 
-def _get_place_texts(ticket: TicketRow) -> tuple[str, ...]:
-    return ticket.place, ticket.address, ticket.text
-
-
-def _build_place_fault(ticket: TicketRow) -> SheetFault:
-    return SheetFault(
-        row=ticket.row,
-        cause=SheetCause.PLACE,
-        value=" ".join(_get_place_texts(ticket)).strip()[: 2 * EXCERPT_CHARACTERS],
-        address=ticket.address and f"{ticket.place} {ticket.address}".strip(),
-    )
+def _is_unplaced(ticket: TicketRow, placing: Placing) -> bool:
+    code, mention, _ = placing.place(ticket)
+    return code == UNKNOWN_PLACE and mention is None

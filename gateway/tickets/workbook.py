@@ -43,7 +43,6 @@ _CAUSES = {
     SheetCause.TOO_LONG: "内容或地址太长",
     SheetCause.COLUMNS_DIFFER: "标题相同的两列内容不同",
     SheetCause.SURPLUS: "格数比表头多",
-    SheetCause.PLACE: "未确定所在网格",
 }
 REFUSALS = {
     "in_court": "已进入诉讼",

@@ -8,7 +8,6 @@ from uuid import uuid4
 import pytest
 import requests
 
-from contracts.intake.guessed_place import GUESSED
 from tests.e2e.conftest import District
 from tests.e2e.district import CLERK
 from tests.e2e.walking import Trail
@@ -71,7 +70,7 @@ def desks(district: District) -> Iterator[Desks]:
 @pytest.mark.parametrize(
     ("cells", "warnings"),
     [
-        ({"事发地址": "粮站后面"}, {"place"}),
+        ({"事发地址": "粮站后面"}, set()),
         ({"办理期限": "2小时", "来电时间": "刚才", "联系电话": "139****0001"}, {"due", "reported"}),
         ({"工单编号": ""}, {"no_number"}),
         ({"工单编号": "2.02603E+17"}, {"number"}),
@@ -84,7 +83,7 @@ def desks(district: District) -> Iterator[Desks]:
 def test_no_faulty_cell_holds_up_a_danger(desks: Desks, cells: dict[str, str], warnings: set[str]) -> None:
     report = desks.check_raised_once({"诉求内容": FIRE} | cells)
     assert {each["cause"] for each in report["warnings"]} == warnings
-    assert desks.dangers()[0]["address"].endswith(GUESSED) == ("place" in warnings)
+    assert (desks.dangers()[0]["grid"] == "unknown") == ("事发地址" in cells)
 
 
 @pytest.mark.parametrize(
@@ -165,11 +164,8 @@ def test_a_danger_in_an_answered_question_is_reported(
     assert [each["case_id"] for each in desks.dangers()] == [case["case_id"]]
 
 
-def test_a_danger_that_a_program_cannot_place_gets_a_provisional_grid(
-    desks: Desks, district: District
-) -> None:
+def test_a_danger_that_a_program_cannot_place_gets_no_made_up_place(desks: Desks, district: District) -> None:
     report = {"address": "粮站后面", "channel": "hotline", "occurred_at": datetime.now(UTC).isoformat()}
-    assert desks.hotline.post("/cases", report | {"text": LAMP}).json()["code"] == "place_unclear"
     assert desks.hotline.post("/cases", report | {"text": FIRE}).status_code == 201
     form = {
         "api_key": district.issue_open311_key("city-app"),
@@ -180,4 +176,4 @@ def test_a_danger_that_a_program_cannot_place_gets_a_provisional_grid(
         assert requests.post(
             f"{district.base}/open311/v2/requests.json", form | {"phone": "1"}, timeout=60
         ).ok
-    assert [each["address"] for each in desks.dangers()] == [f"粮站后面 {GUESSED}"] * 2
+    assert [(each["address"], each["grid"]) for each in desks.dangers()] == [("粮站后面", "unknown")] * 2

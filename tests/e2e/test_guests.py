@@ -44,7 +44,7 @@ def test_a_strangers_gas_leak_without_a_place_reaches_the_dispatcher(district):
     dispatcher = district.person("dispatcher")
     dangers = {each["case_id"]: each for each in dispatcher.get("/desks/dangers").json()["items"]}
     assert dispatcher.post(f"/cases/{made['case_id']}/danger/dismissal", {}).ok
-    assert dangers[made["case_id"]]["address"].startswith("未选地点，网格为暂填")
+    assert dangers[made["case_id"]]["grid"] == "unknown"
 
 
 def test_a_confidential_report_does_not_tell_that_its_reporter_is_on_no_register(district):

@@ -34,18 +34,3 @@ test('the next page knows of an import that has not ended', async () => {
   await importAll()
   expect(unfinished.values.name).toBe('')
 })
-
-test.each([
-  ['tickets.csv', { 2: 'g02' }],
-  ['another.csv', {}],
-])('the grids that were picked follow their addresses into the corrected file (%s)', async (name, grids) => {
-  const unplaced = (...addresses: string[]) => ({
-    faults: addresses.map((address, at) => ({ row: at + 2, cause: 'place', address })),
-  })
-  post.mockResolvedValueOnce(unplaced('东街', '西街')).mockResolvedValueOnce(unplaced('西街', '南街'))
-  const { check, mapping } = useSheetImport('tickets')
-  await check({ file: new File([''], 'tickets.csv'), columns: {} })
-  mapping.grids = { 2: 'g01', 3: 'g02' }
-  await check({ file: new File([''], name), columns: {} })
-  expect(mapping.grids).toEqual(grids)
-})

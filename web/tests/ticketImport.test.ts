@@ -2,7 +2,6 @@ import { expect, test, vi } from 'vitest'
 import { effectScope, h, ref, type SetupContext } from 'vue'
 import Deadline from '../src/case/desk/Deadline.vue'
 import HistoryImports from '../src/desk/tickets/HistoryImports.vue'
-import { useMissingTickets } from '../src/desk/tickets/missing'
 import SheetImport from '../src/desk/tickets/SheetImport.vue'
 import { places } from '../src/session/session'
 import { chooseFiles, within } from './controls'
@@ -35,18 +34,6 @@ test('the result says that known rows were acted on', async () => {
   await says('导入2行')
   await within(page).press('导入2行')
   await says('已导入2行，1行以前导入过')
-})
-
-test('tickets without a grid are remembered across a reload until they are imported', async () => {
-  const imported = ref<string[]>([])
-  const first = effectScope()
-  const unplaced = ['T1', 'T2'].map(ticket => ({ ticket, due_at: null }))
-  await first.run(() => useMissingTickets(() => imported.value))!.remember(new File([], 'a.csv'), unplaced)
-  first.stop()
-  const { values } = effectScope().run(() => useMissingTickets(() => imported.value))!
-  await waitFor(() => expect(values.tickets).toEqual(unplaced))
-  imported.value = ['T1']
-  await waitFor(() => expect(values.tickets).toEqual(unplaced.slice(1)))
 })
 
 test.each([
@@ -97,17 +84,6 @@ test('phones that an import would lose are named before it', async () => {
   const { says } = checkFile({ columns: { phone: '' }, faults: [{ row: 5, cause: 'phone' }] })
   await says('再导入一次也补不上电话')
   await says('第5行的电话不完整或不止一个。')
-})
-
-test('a row without a place is imported with the grid that is chosen for it', async () => {
-  places.value = [{ code: 'g1', tier: 'grid', name_zh: '第一网格' }] as typeof places.value
-  const { page, says, press, lastForm } = checkFile({ new: 1, faulty: 1, faults: [{ row: 4, cause: 'place' }] })
-  await says('1行可以导入，1行需要处理')
-  page.querySelector<HTMLElement>('#grid-4')!.click()
-  await says('第一网格')
-  page.querySelector<HTMLElement>('[role=option]')!.click()
-  await press('导入2行')
-  await waitFor(() => expect(lastForm().grids).toBe('{"4":"g1"}'))
 })
 
 test('an import of history is undone after a question', async () => {

@@ -81,8 +81,8 @@ class ReportCase(CaseCommand):
     `building` (`GET /reference/places`), the `point`, the position in a photo, your home. A household or
     building is stored and named in the address, and replaces a `point` that is more than 300 m away. A place
     that `address` or `text` names takes precedence over your home, and over a position that lies in the same
-    grid as that place. A danger to life without a place gets a provisional grid, which its address then says.
-    That is your home's grid, unless the report is `anonymous` or `elsewhere`.
+    grid as that place. A danger to life never needs a place; your home stands in as unconfirmed, unless the
+    report is `anonymous` or `elsewhere`.
     """
 
     method: ClassVar[str] = "report_case"

@@ -31,7 +31,7 @@ class RecordQuestion(IntakeCommand[QuestionReceipt]):
     """
 
     method: ClassVar[str] = "record_question"
-    worked_out: ClassVar[tuple[str, ...]] = ("named_grids",)
+    worked_out: ClassVar[tuple[str, ...]] = ("mention",)
     command_id: UUID
     question_id: UUID
     text: _Text
@@ -40,11 +40,14 @@ class RecordQuestion(IntakeCommand[QuestionReceipt]):
     shared: Annotated[
         bool, described("Offer both texts to every desk, unless the question asks for secrecy.")
     ] = False
-    grid: Annotated[Code, described("The likeliest grid, used only for a danger.")] | UnsetType = UNSET
+    grid: (
+        Annotated[Code, described("The place, if the caller has given one; used only for a danger.")]
+        | UnsetType
+    ) = UNSET
     address: (
         Annotated[str, limited(maxLength=MAX_PLACE_LENGTH), described("Kept only for a danger.")] | UnsetType
     ) = UNSET
-    named_grids: tuple[str, ...] | UnsetType = UNSET
+    mention: PlaceMention | UnsetType = UNSET
 
 
 class WithdrawQuestion(IntakeCommand[QuestionReceipt]):

@@ -41,6 +41,9 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
 
     If `transcribed` is true, the danger was recognised only in a machine's transcript of a recording. `text`
     then ends with that transcript, and the danger is never confirmed automatically.
+
+    `unconfirmed_place` is where the rescuer goes although nobody has stated it. With `lacks_directions` the
+    rescuer would get neither a place nor words, and is not sent until a dispatcher gives one of them.
     """
 
     case_id: UUID
@@ -55,6 +58,8 @@ class OpenDanger(msgspec.Struct, frozen=True, kw_only=True):
     grid: str
     reported_at: datetime
     confirms_at: datetime | None
+    unconfirmed_place: str | msgspec.UnsetType = msgspec.UNSET
+    lacks_directions: bool | msgspec.UnsetType = msgspec.UNSET
     rule: str | None
     words: str | None
     lead: str | None

@@ -43,7 +43,7 @@ _REMOVAL_TIMEOUT_S = 25.0
 
 
 class TicketsForm(SheetForm):
-    """The options of a ticket import: the columns, a dry run, and grids for rows with unclear addresses."""
+    """The options of a ticket import: the columns, a dry run, and the places of some rows."""
 
     dry_run = QueryFlag(load_default=False)
     grids = Text(load_default="{}", metadata={"description": 'JSON by row number: `{"7": "c01-g03"}`.'})

@@ -157,6 +157,7 @@ def offer_message(order: WorkOrder, department: str) -> ToDepartment:
         urgency=order.urgency,
         community=district or order.community,
         grid=district or order.grid,
+        place_unconfirmed=order.place_unconfirmed or UNSET,
         offered_at=order.offered_at,
         due_at=get_due_time(order, department),
         provisional=party is not None and party.term.provisional,

@@ -105,13 +105,16 @@ def recall_merged_case(event: CaseMerged, uow: UnitOfWork) -> None:
 def move_order(event: CasePlaceCorrected | CaseMoved, uow: UnitOfWork) -> None:
     """Move the order to its case's new grid. An assignee of the former community does not go with it."""
     record = uow.store(Cases).get(event.case_id)
-    if record is None or event.from_grid is None:
+    if record is None:
         return
     place = {"community": event.community, "grid": event.grid}
     uow.store(Cases).put(record.case_id, msgspec.structs.replace(record, **place))
     order = uow.store(Orders).get(record.order_id)
-    if order is not None:
-        moved = msgspec.structs.replace(order, **place, version=order.version + 1)
+    is_unconfirmed = event.place_unconfirmed is True
+    if order is not None and (event.from_grid is not None or order.place_unconfirmed != is_unconfirmed):
+        moved = msgspec.structs.replace(
+            order, **place, place_unconfirmed=is_unconfirmed, version=order.version + 1
+        )
         save_order(_unassign_former_staff(moved, uow) if order.state in OPEN_ORDER_STATES else moved, uow)
 
 

@@ -48,6 +48,7 @@ work_order = sa.Table(
     sa.Column("procedure", sa.Text, nullable=False),
     sa.Column("danger", sa.Boolean, nullable=False),
     sa.Column("possible", sa.Boolean, nullable=False),
+    sa.Column("place_unconfirmed", sa.Boolean, nullable=False),
     sa.Column("city_due_at", _TIME),
     sa.Index("work_order_of_case", "case_id", "cycle"),
     sa.Index("work_order_newest", "offered_at", "id"),

@@ -325,6 +325,7 @@ def build_order(
         version=1,
         danger=of.danger,
         possible=of.possible is True,
+        place_unconfirmed=of.place_unconfirmed is True,
         restriction=of.restriction,
         procedure=of.procedure if isinstance(of, WorkOrder) else of.restriction.procedure,
         city_due_at=getattr(of, "city_due_at", None) or None,

@@ -69,6 +69,7 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     version: int
     danger: bool = False
     possible: bool = False
+    place_unconfirmed: bool = False
     restriction: Restriction
     procedure: Procedure
     city_due_at: datetime | None = None

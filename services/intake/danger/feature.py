@@ -11,6 +11,7 @@ from services.intake.case.hooks import (
     REPEAT_STEP,
 )
 from services.intake.danger import duty_list, handlers, rescues, rule_handlers, timers
+from services.intake.danger.directions import move_to_mention
 from services.intake.danger.escalation import update_marks
 
 DANGERS = Feature(
@@ -19,6 +20,8 @@ DANGERS = Feature(
     timers=(WhenDue("confirm_dangers", timers.confirm_all_overdue), WhenDue("escalate", timers.alert_all)),
     tables=(kept("danger_rules", "duty_list", why=NAMES_STAFF),),
     hooks=(
+        BEFORE_SAVE.attach(rescues.resume_rescue),
+        BEFORE_SAVE.attach(move_to_mention),
         BEFORE_SAVE.attach(lambda step, before, uow: update_marks(step, before, now=uow.now)),
         EXTEND_REPORT.attach(rescues.rescue_complainant),
         EXTEND_CLASSIFICATION.attach(partial(rescues.send_rescuer, is_chosen=True)),

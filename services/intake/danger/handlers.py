@@ -131,6 +131,8 @@ def _build_danger_view(
         withheld=rescue.confidential and rescue.redaction is None,
         community=case.place.community,
         grid=case.place.grid,
+        unconfirmed_place=case.place.mention.code if case.place.mention else UNSET,
+        lacks_directions=case.lacks_directions or UNSET,
         reported_at=case.report.reported_at,
         confirms_at=case.danger.due_at,
         rule=None if found is None else found.rule,

@@ -8,15 +8,17 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid, Refusal
 from contracts.envelope import uuid7
 from contracts.intake.views.cases import CaseReceipt
+from contracts.intake.views.danger import DangerStatus
 from contracts.limits import MAX_TEXT_LENGTH
 from services.intake.case.lifecycle.advancing import Outcome, chain_step
 from services.intake.case.model.case import Case
 from services.intake.case.steps import alarms
 from services.intake.case.steps.later_danger import is_live
 from services.intake.case.steps.splitting import SecondCase
-from services.intake.case.store.repository import MergedStore
+from services.intake.case.store.repository import CaseStore, MergedStore
 from services.intake.case.store.saving import get_current_area, load_for_command, save, take_case_number
 from services.intake.danger import rescue_plan
+from services.intake.danger.directions import move_to_mention
 from services.intake.danger.steps import confirm_at_once
 from services.intake.recognition.recogniser import Recogniser, Recognition
 from services.intake.recognition.repository import get_recogniser
@@ -33,14 +35,23 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
     """Give a confirmed danger a rescuer, and return the extended step.
 
     If the rescue needs a second case, this function saves that case. If a dispatcher has chosen the category
-    (`is_chosen`), any rescue category is accepted, whatever the text says.
+    (`is_chosen`), any rescue category is accepted, whatever the text says. A danger without directions stays
+    in the dispatchers' alarm, and they cannot answer it by sending somebody.
 
     Raises: Invalid.
     """
     case = step.case
     if not (is_live(case) and alarms.is_confirmed(case)):
         return step
-    recogniser = get_recogniser(uow)
+    before = uow.store(CaseStore).get(case.case_id)
+    if case.lacks_directions and (before is None or before.danger.status is not DangerStatus.CONFIRMED):
+        if case.danger.status is DangerStatus.CONFIRMED or is_chosen:
+            raise Invalid(
+                "the rescuer would learn neither the place nor the words; give the place or write a redaction"
+            )
+        return step
+    step = move_to_mention(step, before, uow)
+    case, recogniser = step.case, get_recogniser(uow)
     is_rescue = recogniser.is_rescue(case.classification.category, None)
     if is_chosen and not is_rescue and case.danger.rescue_of is not None:
         raise Invalid(
@@ -57,6 +68,12 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
     outcome = rescue_plan.rescue_beside_repair(step, plan, second, now=uow.now)
     save(outcome.second, uow)
     return outcome.first
+
+
+def resume_rescue(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
+    """Send the rescuer of a confirmed danger as soon as a step gives the directions that it lacked."""
+    is_released = before is not None and before.lacks_directions and not step.case.lacks_directions
+    return send_rescuer(step, uow) if is_released and step.case.danger.rescue_id is None else step
 
 
 def rescue_complainant(report: Outcome, uow: UnitOfWork) -> Outcome:

@@ -21,12 +21,12 @@ from chassis.refusal import Forbidden
 from contracts.envelope import uuid7
 from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.hotline import ImportTicket, RaiseTicketDanger
-from contracts.intake.guessed_place import GUESSED
 from contracts.intake.hotline_queries import RecogniseDangers
 from contracts.intake.titles import split_title
 from contracts.intake.views.erasure import BLACK
 from contracts.intake.views.hotline import REMARKS, TicketReceipt, normalise_ticket_number
 from contracts.limits import MAX_TEXT_LENGTH
+from contracts.registry.events import UNKNOWN_PLACE
 from contracts.vocabulary import Role
 from services.intake.case.handlers import later_words
 from services.intake.case.handlers.confidentiality import mark_for_caller
@@ -121,9 +121,8 @@ def _get_or_report_unnumbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Ti
     row, store = command.row, uow.store(RaisedDangers)
     if (known := uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket))) is not None:
         address = load_for_command(uow, known.case_id).place.address
-        if row.address == GUESSED or (
-            address and address in {row.address, row.address.removesuffix(f" {GUESSED}")}
-        ):
+        is_nowhere = not (row.address or row.mention) and row.grid == UNKNOWN_PLACE
+        if is_nowhere or (address and address == row.address):
             return TicketReceipt(case_id=known.case_id, new=False)
     receipt = report(tickets.build_report(row, now=uow.now), uow)
     if store.get(command.fingerprint) is None:
@@ -174,7 +173,8 @@ def _add_or_report(text: str, case_id: UUID, row: ImportTicket, uow: UnitOfWork)
         text=_join_passages([text, f"原案件 {case.number}"], uow)[0],
         title="",
         occurred_at=None,
-        grid=case.place.grid if find_area(uow, case.place.grid) else row.grid,
+        grid=case.place.grid if case.is_placed and find_area(uow, case.place.grid) else row.grid,
+        mention=case.place.mention or (msgspec.UNSET if case.is_placed else row.mention),
         address=case.place.address or row.address,
         caller=row.caller or case.report.reporter_id,
         confidential=row.confidential or case.confidential,

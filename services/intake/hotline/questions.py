@@ -21,7 +21,6 @@ from chassis.secrecy import asks_for_secrecy
 from contracts.envelope import uuid7
 from contracts.intake.commands.cases import ReportCase
 from contracts.intake.commands.hotline import RecordQuestion, WithdrawQuestion
-from contracts.intake.guessed_place import mark_as_guessed
 from contracts.intake.hotline_queries import FindAnswers, FindQuestions, GetAsker, ListOwnQuestions
 from contracts.intake.views.cases import CaseReceipt, Channel
 from contracts.intake.views.hotline import (
@@ -38,7 +37,7 @@ from services.intake.case.model.validation import clean_text
 from services.intake.hotline.private_subjects import has_private_subject
 from services.intake.recognition.recogniser import Recogniser
 from services.intake.recognition.repository import get_recogniser, load_recogniser
-from services.intake.reference.repository import list_grids
+from services.intake.reference.repository import find_area
 from services.intake.reply.repository import load_replies
 from services.intake.search.terms import list_pairs, normalise, parse_search
 
@@ -121,17 +120,15 @@ def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt
 
 
 def _report_danger(question: Question, command: RecordQuestion, uow: UnitOfWork) -> CaseReceipt:
-    """Report a question as a danger. Of the grids for which the desk may report, the likeliest is used."""
-    allowed = [each.code for each in list_grids(uow) if question.community in {None, each.community}]
-    named = command.named_grids or ()
-    likely = (*sorted(named, key=lambda each: each != command.grid), command.grid or None, *allowed)
-    grid, address = next((each for each in likely if each in allowed), None), command.address or ""
+    """Report a question as a danger, at the given place if the desk may report there."""
+    area = find_area(uow, command.grid) if command.grid else None
     report = ReportCase(
         command_id=command.command_id,
         case_id=uuid7(),
-        grid=grid,
+        grid=area.code if area and question.community in {None, area.community} else None,
+        mention=command.mention,
         text=question.text,
-        address=address if named == (grid,) else mark_as_guessed(address),
+        address=command.address or "",
         occurred_at=uow.now,
         channel=Channel.HOTLINE if question.community is None else Channel.COUNTER,
         caller=question.caller,

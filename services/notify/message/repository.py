@@ -66,14 +66,17 @@ subjects = sa.Table(
     sa.Column("reported_at", _TIME),
     sa.Column("meanings", JSONB, nullable=False, server_default="{}"),
     sa.Column("private", sa.Boolean),
+    sa.Column("place_unconfirmed", sa.Boolean, nullable=False, server_default="false"),
 )
 
 _SAVE_SUBJECTS = """
-INSERT INTO case_subject (case_id, building, grid, confidential, reported_at, danger_kind, meanings, private)
-SELECT case_id, building, grid, confidential, reported_at, danger_kind, meanings, private
+INSERT INTO case_subject (
+    case_id, building, grid, confidential, reported_at, danger_kind, meanings, private, place_unconfirmed
+)
+SELECT case_id, building, grid, confidential, reported_at, danger_kind, meanings, private, place_unconfirmed
 FROM json_to_recordset(%(rows)s::json) AS given (
     case_id uuid, building jsonb, grid text, confidential boolean, reported_at timestamptz, danger_kind text,
-    meanings jsonb, private boolean
+    meanings jsonb, private boolean, place_unconfirmed boolean
 )
 ON CONFLICT (case_id) DO UPDATE
 SET building = CASE WHEN case_subject.grid = '' THEN NULL ELSE EXCLUDED.building END,
@@ -81,10 +84,12 @@ SET building = CASE WHEN case_subject.grid = '' THEN NULL ELSE EXCLUDED.building
     confidential = coalesce(EXCLUDED.confidential, case_subject.confidential),
     reported_at = coalesce(EXCLUDED.reported_at, case_subject.reported_at),
     danger_kind = coalesce(EXCLUDED.danger_kind, case_subject.danger_kind),
-    meanings = case_subject.meanings || EXCLUDED.meanings, private = EXCLUDED.private
+    meanings = case_subject.meanings || EXCLUDED.meanings, private = EXCLUDED.private,
+    place_unconfirmed = EXCLUDED.place_unconfirmed
 """
 _SUBJECTS = """
-SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind, meanings, private
+SELECT case_id, building, confidential, grid.name AS grid_name, reported_at, danger_kind, meanings, private,
+    place_unconfirmed
 FROM case_subject LEFT JOIN grid ON grid.code = case_subject.grid WHERE case_id = ANY(%(ids)s)
 """
 # The inbox applies each event once; `ON CONFLICT` also covers events replayed by hand. Only people whom a

@@ -177,6 +177,12 @@ def _moves_to_another_grid(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CasePlaceCorrected) and event.from_grid is not None
 
 
+def _gives_danger_a_grid(event: NotifiedEvent) -> bool:
+    """Return whether a person has moved a danger; a move to an unconfirmed place comes with its own alarm."""
+    is_stated = isinstance(event, CaseEvent) and not event.place_unconfirmed
+    return is_stated and _moves_to_another_grid(event) and _is_danger(event)
+
+
 def _adds_a_danger(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseTextAdded | intake.CaseRecordingTranscribed) and event.suspected
 
@@ -415,7 +421,10 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         *_build_city_rules(Template.CITY_DUE_SOON, passed=False),
         *_build_city_rules(Template.CITY_OVERDUE, passed=True),
     ),
-    intake.CasePlaceCorrected: (Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _moves_to_another_grid),),
+    intake.CasePlaceCorrected: (
+        Rule(To.GRID_WORKER, Template.DANGER, _gives_danger_a_grid),
+        Rule(To.GRID_WORKER, Template.MOVED_TO_GRID, _moves_to_another_grid),
+    ),
     intake.CaseMoved: (
         Rule(To.GRID_WORKER, Template.DANGER, _is_danger),
         Rule(To.CLERK, Template.DANGER, _is_danger),

@@ -90,6 +90,8 @@ def name_case(
 def _describe_place(template: AnyTemplate, subject: CaseSubject) -> Text | None:
     building = None if template in _WITHOUT_BUILDING else subject.building
     name = subject.grid_name if building is None else building.name
+    if name is not None and subject.place_unconfirmed:
+        return Text(f"{name.en} (place unconfirmed)", f"{name.zh}（地点未核实）")
     return None if name is None else Text(name.en, name.zh)
 
 

@@ -21,6 +21,8 @@ _NAMING = (
     intake.CaseMerged,
     intake.CasePlaceCorrected,
     intake.CaseMoved,
+    intake.CaseDangerConfirmed,
+    intake.CaseDangerStated,
 )
 
 
@@ -40,6 +42,7 @@ class CaseSubject(msgspec.Struct, frozen=True):
     danger_kind: str | None = None
     meanings: dict[str, int] = {}
     private: bool | None = None
+    place_unconfirmed: bool = False
 
 
 class SubjectChange(msgspec.Struct, frozen=True):
@@ -53,6 +56,7 @@ class SubjectChange(msgspec.Struct, frozen=True):
     reported_at: datetime | None
     danger_kind: str | None
     meanings: dict[str, int]
+    place_unconfirmed: bool = False
 
     def after(self, earlier: SubjectChange) -> SubjectChange:
         """Combine this change with an `earlier` one; where both set a field, this change wins."""
@@ -86,4 +90,5 @@ def read_subject_change(event: CaseEvent) -> SubjectChange | None:
         reported_at=event.at if is_first else None,
         danger_kind=None if restriction.is_nameless else kind,
         meanings={category: event.meaning} if category and event.meaning else {},
+        place_unconfirmed=event.place_unconfirmed is True,
     )

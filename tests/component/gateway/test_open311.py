@@ -24,6 +24,7 @@ from gateway.open311.rendering import encode
 from gateway.tokens import build_program_account
 from tests.component.gateway.cell import THEN, Cell, a_receipt, code_of
 from tests.component.gateway.open311_examples import EXAMPLES, NUMBER, REPORT, V2, Example
+from tests.support.named_places import PLACES as NAMED
 
 CALLER = UUID("33333333-3333-5333-8333-333333333333")
 LAMP = CategoryView(
@@ -108,7 +109,7 @@ def district(cell: Cell) -> Cell:
     """A gateway whose services know one lamp, one case and a few places."""
     registry = {
         "categories": (GROUP, LAMP),
-        "places": lambda asked: PLACES[asked.query.tier],
+        "places": lambda asked: PLACES.get(asked.query.tier, ()),
         "find_grid": lambda asked: GridFound(grid="c01-g01" if asked.query.points else None),
         "note_caller": CallerNoted(caller=CALLER, kept_until=THEN),
     }
@@ -319,9 +320,6 @@ def test_a_repeat_within_an_hour_makes_no_second_case(district: Cell) -> None:
         ({"lat": None}, 400, "lat and long"),
         ({"lat": "nan"}, 400, "lat and long"),
         ({"lat": "91"}, 400, "lat and long"),
-        ({"lat": None, "long": None, "address_string": None}, 400, "say where it is"),
-        ({"lat": None, "long": None, "address_string": "Elsewhere"}, 400, "not found in the district"),
-        ({"lat": None, "long": None, "address_string": "C01-G02-B112"}, 400, "not found in the district"),
         ({"description": "x" * 4_950}, 400, "5,000 characters"),
     ],
 )
@@ -352,7 +350,6 @@ def test_what_a_service_refuses_is_told_in_the_standards_form(district: Cell) ->
 @pytest.mark.parametrize(
     "fault",
     [
-        {"lat": None, "long": None},
         {"lat": "north"},
         {"service_code": None},
         {"service_code": "9999"},
@@ -366,8 +363,8 @@ def test_a_danger_is_taken_whatever_else_is_wrong(district: Cell, fault: dict[st
     (made,) = send(district, **sent).get_json()
     assert "119" in made["service_notice"]
     command = last(district, "report_case")
-    assert (command.found_grid, command.text[-5:], bool(command.danger)) == ("c01-g01", "家里着火了", False)
-    assert command.address == ("粮站后面 未选地点，网格为暂填" if "lat" in fault else "粮站后面")
+    assert (command.text[-5:], command.address, bool(command.danger)) == ("家里着火了", "粮站后面", False)
+    assert command.grid_code == (None if "lat" in fault else "c01-g01")
 
 
 def test_an_address_leads_to_the_building_that_it_names(district: Cell) -> None:
@@ -420,3 +417,12 @@ def test_text_stays_text_in_xml() -> None:
     found = ET.fromstring(encode("errors", [{"description": written}], "xml"))  # noqa: S314 - our own answer
     assert found.findtext("error/description") == "<b>& 灯 😀"
     assert json.loads(encode("errors", [{"description": "<b>"}], "json")) == [{"description": "<b>"}]
+
+
+def test_a_report_without_a_position_gets_the_place_that_its_words_name_as_a_mention(district: Cell) -> None:
+    district.rpc.tell(
+        "registry", "places", lambda asked: [each for each in NAMED if each.tier == asked.query.tier]
+    )
+    send(district, lat=None, long=None, address_string=None, description="桥头一区二栋路灯不亮")
+    command = last(district, "report_case")
+    assert (command.grid_code, command.mention.code) == (None, "g3")

@@ -48,14 +48,14 @@ DEPARTMENTS = [DepartmentView(code="ZJJ", name_zh="建设局", name_en="-", form
     [
         ("007201", "c02-g01"),
         ("7201", None),
-        ("柳林社区", "c01-g01"),
-        ("杏花社区", None),
-        ("72", None),
+        ("柳林社区", "c01"),
+        ("杏花", "c02"),
+        ("72", "c02"),
         ("71", None),
     ],
 )
-def test_a_ticket_is_placed_by_a_grids_code_or_by_a_community_with_one_grid(place, grid):
-    assert PlaceNames(PLACES).find_stated_grid(place, ("门牌007101", "路灯不亮")) == grid
+def test_a_ticket_is_placed_by_the_code_or_name_in_its_column(place, grid):
+    assert PlaceNames(PLACES).read_cell(place) == grid
 
 
 def test_a_number_is_taken_whole_and_never_padded():

@@ -46,4 +46,5 @@ def test_places_are_found_as_people_write_them(text: str, codes: str) -> None:
     ],
 )
 def test_the_address_counts_first_and_the_text_narrows_it(address: str, text: str, grid: str | None) -> None:
-    assert NAMES.grid([address, text]) == grid
+    found = NAMES.read([address, text])
+    assert (found and found.code) == grid

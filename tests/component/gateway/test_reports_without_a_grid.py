@@ -1,10 +1,8 @@
 from typing import Any
 
 import pytest
-from msgspec.structs import replace
 
 from chassis.rpc_client import ServiceUnavailable
-from contracts.intake.guessed_place import GUESSED
 from contracts.registry.views.reference import GridFound
 from contracts.vocabulary import Building, ChosenPlace, Name
 from tests.component.gateway.cell import Cell, a_receipt, a_report, code_of
@@ -103,37 +101,31 @@ def test_intake_decides_on_a_report_that_leads_to_no_grid(district: Cell) -> Non
 
 
 @pytest.mark.parametrize(
-    ("said", "home", "grid", "address"),
+    ("said", "home", "grid", "unconfirmed"),
     [
-        ({"text": GAS}, None, "g2", GUESSED),
-        ({"danger": True, "address": "东门"}, None, "g2", f"东门 {GUESSED}"),
-        ({"text": GAS}, "g3", "g3", GUESSED),
-        ({"text": GAS, "address": GUESSED}, "g3", "g3", GUESSED),
-        ({"text": GAS, "anonymous": True}, "g3", "g2", GUESSED),
-        ({"danger": True, "elsewhere": True}, "g3", "g2", GUESSED),
-        ({"elsewhere": True}, "g3", None, ""),
-        ({}, "g3", "g3", ""),
+        ({"text": GAS}, None, None, None),
+        ({"danger": True, "address": "东门"}, None, None, None),
+        ({"text": GAS}, "g3", "g3", "g3"),
+        ({"text": GAS, "anonymous": True}, "g3", None, None),
+        ({"danger": True, "elsewhere": True}, "g3", None, None),
+        ({"elsewhere": True}, "g3", None, None),
+        ({}, "g3", "g3", None),
     ],
 )
-def test_a_danger_without_a_place_gets_a_provisional_grid_that_gives_no_anonymous_home_away(
-    district: Cell, said: dict[str, Any], home: str | None, grid: str | None, address: str
+def test_a_danger_gets_no_made_up_place_and_gives_no_anonymous_home_away(
+    district: Cell, said: dict[str, Any], home: str | None, grid: str | None, unconfirmed: str | None
 ) -> None:
     district.rpc.tell("registry", "find_grid", GridFound(grid=home, by_home=bool(home)))
     report(district, district.token("resident"), **{"grid": None, "address": None} | said)
     command = district.rpc.last().command
-    assert (command.grid_code, command.address) == (grid, address)
+    assert (command.grid_code, command.mention.code if command.mention else None) == (grid, unconfirmed)
 
 
-def test_the_provisional_grid_of_a_clerk_is_in_her_own_community(district: Cell) -> None:
-    grids = [replace(PLACES[-1], code=f"{each}-g01", parent=each) for each in ("c01", "c02")]
-    district.rpc.tell(
-        "registry",
-        "places",
-        lambda asked: [each for each in grids if asked.query.parent in (None, each.parent)],
-    )
+def test_the_words_of_a_call_only_mention_a_place(district: Cell) -> None:
     district.rpc.tell("registry", "find_grid", GridFound(grid=None))
-    report(district, district.token("clerk", community="c02"), grid=None, text=GAS)
-    assert district.rpc.last().command.grid_code == "c02-g01"
+    report(district, district.token("hotline"), grid=None, address=None, text="桥头一区二栋路灯不亮")
+    command = district.rpc.last().command
+    assert (command.grid_code, command.mention.code) == (None, "g3")
 
 
 def test_a_chosen_household_is_looked_up_even_if_the_grid_is_known(district: Cell) -> None:

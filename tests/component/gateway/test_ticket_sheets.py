@@ -346,7 +346,7 @@ def test_a_file_that_exceeds_a_message_is_still_planned_as_a_whole(known):
     given = [*([f"A{at}", "𠮷" * 5_000, "𠮷" * 5_000] for at in range(220)), ["B", "旧事", ""]]
     content = text_file([["工单编号", "诉求内容", "退回原因"], *given])
     report = importing.import_tickets(read(content), {}, key=uuid4(), dry_run=True)
-    assert (report.renumbered, len(report.returned)) == ({"A0": "B"}, 219)
+    assert (report.renumbered, len(report.returned)) == ({"A0": "B"}, 220)
 
 
 def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_another(monkeypatch, known):
@@ -358,7 +358,7 @@ def test_a_row_that_was_not_imported_says_why_and_never_shows_the_case_of_anothe
         (None, "未导入：没有内容"),
         ("N1", "已上报"),
         (None, "未导入：编号与上面的行重复"),
-        (None, "未导入：未确定所在网格"),
+        (None, "未导入：待热线导入或登记"),
     ]
 
 
@@ -412,8 +412,3 @@ def test_a_check_names_the_phones_that_an_import_would_drop():
     phones = ["139****0001", "1390000", "13900000001/13900000002", "139 0000 0001", "(0353)2021234", ""]
     faults = check_phones(phones)
     assert [each.row for each in faults if each.cause is SheetCause.PHONE] == [2, 3, 4]
-
-
-def test_masked_phones_do_not_crowd_out_rows_that_need_a_grid():
-    faults = check_phones(["139****0001"] * 1_200)
-    assert sum(each.cause is SheetCause.PLACE for each in faults) == 1_200

@@ -307,8 +307,8 @@ def test_a_quoted_ticket_is_linked_both_ways_for_those_who_may_read_both(desk):
 def test_a_faulty_record_is_reported_by_its_place_and_the_others_are_imported(desk):
     good = {"number": uuid4().hex, "text": "井盖松动，请联系13912345678", "place": HOME_GRID}
     found = send(desk, {"text": "没有编号"}, good, {"number": uuid4().hex, "text": "不知在哪里"})
-    assert [(each["row"], each["cause"]) for each in found["faults"]] == [(1, "no_number"), (3, "place")]
-    assert (found["new"], "1391234" in desk.get(HOTLINE, case_of(desk, good))["text"]) == (1, False)
+    assert [(each["row"], each["cause"]) for each in found["faults"]] == [(1, "no_number")]
+    assert (found["new"], "1391234" in desk.get(HOTLINE, case_of(desk, good))["text"]) == (2, False)
     with pytest.raises(RefusedError, match="invalid"):
         send(desk, good | {"deadline": "tomorrow"})
 

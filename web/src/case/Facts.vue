@@ -59,7 +59,9 @@ const facts = computed(() => {
   const ticket = view?.city_ticket
   const source = view ? [ticket?.source || t.channels[view.channel], writtenAt, anonymityNote] : []
   const withheld = view?.address === null && (hasRole('inspector') || hasRole('archivist')) && t.addressWithheld
-  const [grid, address] = hasPlace.value ? [names.place(subject.grid, at), view?.address] : []
+  const named = names.place(subject.grid, at)
+  const place = view?.mention?.code === subject.grid ? t.unconfirmedPlace(named) : named
+  const [grid, address] = hasPlace.value ? [place, view?.address] : []
   const note = hasPlace.value && withheld
   const all: Fact[] = [
     isInRail

@@ -1,6 +1,5 @@
 import type { CaseSummary } from '../api/types'
 import { certaintyOf, type Certainty } from '../ui/danger/certainty'
-import { GUESSED_GRID_NOTE } from '../words/words'
 
 /** 处置: the last stage before a department has answered. A case's `step` is the number of its stage. */
 const HANDLING_STEP = 3
@@ -30,4 +29,4 @@ export const needsAdvice = ({
 
 /** Return whether the user's own live danger has no address. A selected building counts as one. */
 export const lacksPlace = (summary: Pick<CaseSummary, 'danger' | 'step' | 'mine' | 'address'>): boolean =>
-  !!summary.mine && isLiveDanger(summary) && (!summary.address || summary.address === GUESSED_GRID_NOTE)
+  !!summary.mine && isLiveDanger(summary) && !summary.address

@@ -33,6 +33,3 @@ export const nameOf = (named: { name_zh: string; name_en: string; qualifier?: st
 /** Pick the reader's language from a bilingual text of the API. */
 export const localized = (name: { zh: string; en: string } | null | undefined): string =>
   name?.[inChinese() ? 'zh' : 'en'] ?? ''
-
-/** Ends the address of a danger whose grid is a guess. It is stored, and addresses are in Chinese. */
-export const GUESSED_GRID_NOTE = '未选地点，网格为暂填'

@@ -23,7 +23,7 @@ from contracts.intake.views.cases import CaseReceipt
 from contracts.limits import MAX_TEXT_LENGTH
 from contracts.procedures import Procedure
 from contracts.registry.events import UNKNOWN_PLACE
-from contracts.vocabulary import PlaceMention, Role
+from contracts.vocabulary import MentionSource, PlaceMention, Role
 from services.intake.case import steps
 from services.intake.case.handlers import confidentiality, later_words, remits
 from services.intake.case.handlers import corrections as correction_handlers
@@ -130,7 +130,9 @@ def _choose_place(command: commands.ReportCase, uow: UnitOfWork) -> str | None:
 def _add_mention(context: ReportContext, mention: PlaceMention | None, uow: UnitOfWork) -> ReportContext:
     """Add a mention with the code that its case would get, unless it adds nothing to the known place."""
     area, known = find_area(uow, mention.code) if mention else None, context.grid
-    if mention is None or area is None or known is None or area.code in list_codes_around(uow, known.code):
+    if mention is None or area is None or known is None:
+        return context
+    if mention.source is not MentionSource.HOME and area.code in list_codes_around(uow, known.code):
         return context
     # The dispatcher must be warned of words that name the staff whom she would let read them.
     screened = msgspec.structs.replace(known, staff=(*known.staff, *area.staff))

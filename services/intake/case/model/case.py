@@ -97,6 +97,18 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.incident_id == self.case_id
 
     @property
+    def is_place_unconfirmed(self) -> bool:
+        """Whether it lies at a place that nobody has stated, as a danger does that could not wait."""
+        return self.place.mention is not None and self.place.mention.code == self.place.grid
+
+    @property
+    def lacks_directions(self) -> bool:
+        """Whether it is a danger of which a rescuer would get neither the place nor the words."""
+        has_place = self.is_placed or self.place.address or self.place.point or self.place.mention
+        is_withheld = self.is_complaint or (self.confidential and self.redaction is None)
+        return self.danger.is_active and is_withheld and not has_place
+
+    @property
     def is_placed(self) -> bool:
         """Whether its place is known, and narrower than the district."""
         return self.place.grid not in {UNKNOWN_PLACE, get_district_code(self.number)}

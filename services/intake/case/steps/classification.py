@@ -26,11 +26,12 @@ from services.refusals import DepartmentAccused
 def waits_for_dispatcher(case: Case) -> bool:
     """Return whether a report needs a dispatcher, and must not be classified by rule.
 
-    A complaint and a petition's review always need a dispatcher. A danger or what resembles one, a
-    confidential or spoken report, and a report that may accuse staff need one unless they are urgent.
+    A complaint, a petition's review and a danger without directions always need a dispatcher. A danger or
+    what resembles one, a confidential or spoken report, and a report that may accuse staff need one unless
+    they are urgent.
     """
     is_delicate = case.danger.needs_reader or case.confidential or case.unheard or case.may_accuse_unread
-    if case.is_complaint or case.recused:
+    if case.is_complaint or case.recused or case.lacks_directions:
         return True
     return is_delicate and case.classification.urgency not in {None, Urgency.URGENT}
 

@@ -2,7 +2,6 @@
 
 import re
 
-from contracts.intake.guessed_place import GUESSED
 from contracts.limits import MAX_PLACE_LENGTH
 from contracts.vocabulary import ChosenPlace, Point
 from services.distance import measure_distance_m
@@ -46,8 +45,8 @@ def accept_place(case: Case, area: Area | None) -> Case:
 
 
 def add_stated_place(address: str, text: str) -> str:
-    """Complete an empty or guessed address with the place that `text` states, if it states one."""
-    stated = _STATED.match(text) if address in {"", GUESSED} else None
+    """Complete an empty address with the place that `text` states, if it states one."""
+    stated = None if address else _STATED.match(text)
     return _prefix_address(" ".join(stated[1].split()), address) if stated else address
 
 

@@ -131,7 +131,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     if (
         command.category is None
         or waits_for_dispatcher(outcome.case)
-        or _lacks_any_place(case)
+        or _lacks_place(case)
         or (case.danger.is_active and category is None)
     ):
         return outcome
@@ -141,10 +141,12 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     )
 
 
-def _lacks_any_place(case: Case) -> bool:
-    """Return whether a resident's ordinary report has no place, so that a dispatcher should ask for one."""
-    is_ordinary = case.report.reported_by is By.RESIDENT and case.classification.urgency is not Urgency.URGENT
-    return is_ordinary and case.place.grid == UNKNOWN_PLACE
+def _lacks_place(case: Case) -> bool:
+    """Return whether an ordinary report needs a dispatcher to accept its place, or to ask for one."""
+    is_unknown = case.report.reported_by is By.RESIDENT and case.place.grid == UNKNOWN_PLACE
+    return case.classification.urgency is not Urgency.URGENT and (
+        is_unknown or case.place.mention is not None
+    )
 
 
 def _add_files(case: Case, evidence: tuple[Evidence, ...]) -> Case:

@@ -4,8 +4,8 @@ import re
 from collections.abc import Container
 from itertools import chain, count
 
+from chassis.pinyin import to_pinyin
 from services.registry.accounts.account import is_login
-from services.registry.pinyin import to_pinyin
 
 # Characters that are read otherwise as a surname; ü is typed as v.
 _SURNAMES = dict(

@@ -5,7 +5,7 @@ from collections.abc import Container
 from itertools import product
 from string import ascii_uppercase
 
-from services.registry.pinyin import to_pinyin
+from chassis.pinyin import to_pinyin
 
 _MIN_LENGTH, _MAX_STEM_LENGTH = 3, 6
 

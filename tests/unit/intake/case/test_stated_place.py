@@ -5,15 +5,12 @@ import pytest
 from contracts.limits import MAX_PLACE_LENGTH
 from services.intake.case.steps.placing import add_stated_place
 
-GUESSED = "未选地点，网格为暂填"
-
 
 @pytest.mark.parametrize(
     ("address", "text", "expected"),
     [
         ("", "具体位置：5号楼\n2单元", "5号楼 2单元"),
         ("", "Exact place: Block 5", "Block 5"),
-        (GUESSED, "具体位置：5号楼", f"5号楼 {GUESSED}"),
         ("3号楼", "具体位置：5号楼", "3号楼"),
         ("", "味道更大了", ""),
         ("", "具体位置：" + "东" * (MAX_PLACE_LENGTH + 1), ""),

@@ -57,3 +57,16 @@ def test_a_hidden_danger_wakes_no_grid_worker_and_is_named_only_by_its_number(au
     fields = {"danger": True, "restriction": Restriction(audience=audience)}
     assert read_subject_change(an_event(intake.CaseReported, **fields)).confidential is is_secret
     assert (WORKER in told(intake.CaseReported, **fields)) is not is_secret
+
+
+def test_an_alarm_says_that_its_place_is_unconfirmed():
+    change = read_subject_change(an_event(intake.CaseDangerConfirmed, danger=True, place_unconfirmed=True))
+    name = Name(zh="一网格", en="Grid 1")
+    subject = CaseSubject(
+        CASE, None, confidential=False, grid_name=name, place_unconfirmed=change.place_unconfirmed
+    )
+    assert name_case(Template.DANGER, subject, None, number=NUMBER).zh == "一网格（地点未核实） 尾号0123"
+
+
+def test_giving_a_danger_its_place_wakes_the_grid_worker_there():
+    assert told(intake.CasePlaceCorrected, danger=True, from_grid="unknown")[WORKER] is Template.DANGER

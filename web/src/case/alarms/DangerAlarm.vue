@@ -146,6 +146,7 @@ const clock = useNow()
 
 const statusText = computed(() => {
   const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = current.value!
+  if (current.value!.lacks_directions) return ''
   const isDispatched = rescue || !UNCLASSIFIED_STATES.includes(state)
   if (lead && !movesTo && isDispatched) return t.isWith(nameOf(lead))
   const secondsLeft = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
@@ -169,10 +170,12 @@ const highlighted = computed(() => {
 
 const joinWithAge = (danger: OpenDanger, ...facts: unknown[]): string =>
   [...facts, formatRelative(Date.parse(danger.reported_at))].filter(Boolean).join(' · ')
+const listPlaces = ({ unconfirmed_place: unconfirmed, community, grid }: OpenDanger): string[] =>
+  unconfirmed ? [t.unconfirmed(nameOf(unconfirmed))] : [...new Set([nameOf(community), nameOf(grid)])]
 const formatOrigin = (danger: OpenDanger): string =>
-  joinWithAge(danger, danger.number, nameOf(danger.community), nameOf(danger.grid), danger.address)
+  joinWithAge(danger, danger.number, ...listPlaces(danger), danger.address)
 const formatSummary = (danger: OpenDanger): string =>
-  joinWithAge(danger, excerpt(danger), danger.certain === false && t.possible, danger.rule, nameOf(danger.grid))
+  joinWithAge(danger, excerpt(danger), danger.certain === false && t.possible, danger.rule, listPlaces(danger).pop())
 
 const sending = useAction()
 const isDisabled = computed(() => sending.busy || isPaused.value)
@@ -308,7 +311,8 @@ if (!props.only) {
             :name="nameOf(rescueDepartment(current))"
           />
           {{ ' ' }}
-          <b v-if="current.withheld">{{ t.withheld }}</b>
+          <b v-if="current.lacks_directions">{{ t.lacksDirections }}</b>
+          <b v-else-if="current.withheld">{{ t.withheld }}</b>
         </p>
         <p v-if="selectedIds?.length && !isConfirmingDismissal" class="facts whose">
           {{ isOtherCaseSelected ? t.ofAnother : t.ofChosen }}

@@ -19,6 +19,8 @@ const zh = {
   isWith: (department: string): string => `已交${department}。`,
   transcribed: '出自机器转写，可能有误，请听录音。',
   withheld: '这是保密件，部门看不到原文，请立即写转办稿。',
+  lacksDirections: '还没有派人：救援单位既不知道地点，也看不到内容。请打开案件，填写地点或写转办稿。',
+  unconfirmed: (place: string): string => `${place}（地点未核实）`,
   checkDepartment: '请打开案件核对部门，不对时点“更正类别”。',
   confirm: '确认危险',
   dismiss: '不是危险',
@@ -147,6 +149,9 @@ const en: typeof zh = {
   isWith: department => `It is with ${department}.`,
   transcribed: 'A machine heard this, and may be wrong. Listen to the recording.',
   withheld: 'It is confidential: write the department’s version now.',
+  lacksDirections:
+    'Nobody is sent yet: the rescuer would learn neither the place nor the words. Open the case, and give the place or write the department’s version.',
+  unconfirmed: place => `${place} (place unconfirmed)`,
   checkDepartment: 'Open the case to check its department, and correct the category if it is wrong.',
   confirm: 'Confirm the danger',
   dismiss: 'Not a danger',

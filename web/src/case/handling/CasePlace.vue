@@ -34,6 +34,8 @@ const isShown = computed(
 const source = computed(() => {
   const { mention, title } = view
   const isInTitle = mention?.source === 'text' && title && mention.end <= [...view.text.split('\n')[0]!].length
+  // A grid that an earlier release guessed was found nowhere.
+  if (mention?.source === 'address' && !mention.end) return undefined
   return mention && t.foundIn[isInTitle ? 'title' : mention.source]
 })
 const within = computed(() => (hasRole('dispatcher') ? null : (view.narrowed_from ?? view.grid)))

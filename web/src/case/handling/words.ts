@@ -3,7 +3,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   place: '地点',
-  foundIn: { title: '取自标题', address: '取自地址', text: '取自正文' },
+  foundIn: { title: '取自标题', address: '取自地址', text: '取自正文', home: '取自上报人住址' },
   change: '更改',
   changePlace: '更改地点',
   undo: '撤销更改',
@@ -58,7 +58,7 @@ const zh = {
 
 const en: typeof zh = {
   place: 'Place',
-  foundIn: { title: 'From the title', address: 'From the address', text: 'From the text' },
+  foundIn: { title: 'From the title', address: 'From the address', text: 'From the text', home: 'The reporter’s home' },
   change: 'Change',
   changePlace: 'Change the place',
   undo: 'Undo the change',

@@ -113,7 +113,7 @@ function createState(props: CaseProps, isPhone: boolean, reword: Reword) {
     /** The words that name a place which nobody has accepted yet, as `Highlighted` takes them. */
     placeWords: computed(() => {
       const { mention, text = '', title = '', address } = props.view ?? {}
-      const source = mention ? ({ text, title, address }[mention.source] ?? '') : ''
+      const source = mention ? ({ text, title, address, home: '' }[mention.source] ?? '') : ''
       const found = [...source].slice(mention?.start, mention?.end).join('')
       return found ? [found.normalize('NFKC').toLowerCase()] : []
     }),

@@ -1,17 +1,13 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { isFinalRefusal } from '../../api/call'
 import type { SheetFault, SheetReport } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { canDownload } from '../../lib/capabilities'
-import { offeredPlaces, findPlace } from '../../place/place'
-import PickField from '../../steps/PickField.vue'
 import { formatDateTime } from '../../time/format'
-import { nameOf } from '../../words/words'
 import ImportFlow from '../imports/flow/ImportFlow.vue'
 import { downloadResults, useSheetImport, type ImportKind } from './importer'
-import { rowsWithDifferentGrid, rowsToPlaceTogether } from './placing'
 import SheetDangers from './SheetDangers.vue'
 import SheetReturns from './SheetReturns.vue'
 import SheetSamples from './SheetSamples.vue'
@@ -19,19 +15,13 @@ import { t as deskWords } from './words'
 
 /** Previews and imports a spreadsheet from another system. Ticket files can be exported again with results. */
 const props = defineProps<{ kind: ImportKind }>()
-const emit = defineEmits<{ imported: []; reported: [file: File, report: SheetReport] }>()
+const emit = defineEmits<{ imported: [] }>()
 defineSlots<{ beforeDownload?(): unknown }>()
 const MAX_VISIBLE_ROWS = 200
-const { source, report, isImported, mapping, unfinished, check, importAll } = useSheetImport(props.kind)
+const { source, report, isImported, unfinished, check, importAll } = useSheetImport(props.kind)
 const importing = useAction()
-watch(report, next => next && emit('reported', source.value!.file, next))
 
-const placeOptions = computed(() =>
-  offeredPlaces().map(each => ({ key: each.code, name: nameOf(each), hint: nameOf(findPlace(each.parent)) })),
-)
-/** Rows that the server found no grid for. Those that the user has not placed either are `rowsWithoutGrid`. */
-const unplacedRows = computed(() => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? [])
-const rowErrors = computed(() => report.value?.faults?.filter(({ cause }) => !['place', 'phone'].includes(cause)) ?? [])
+const rowErrors = computed(() => report.value?.faults?.filter(({ cause }) => cause !== 'phone') ?? [])
 /** The numbers of rows with an invalid phone. They are shown on one line, since a city may mask every phone. */
 const invalidPhoneRows = computed(() =>
   report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row),
@@ -48,8 +38,6 @@ const hiddenErrorCount = computed(() => countHidden(rowErrors.value) + (report.v
 const hiddenWarningCount = computed(() => countHidden(rowWarnings.value) + (report.value?.unlisted_warnings ?? 0))
 const warningText = ({ cause, value = '' }: SheetFault): string =>
   props.kind === 'history' && TIMES.includes(cause) ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)
-const rowsWithoutGrid = computed(() => unplacedRows.value.filter(({ row }) => !mapping.grids[row]))
-const placedCount = computed(() => unplacedRows.value.length - rowsWithoutGrid.value.length)
 const changedCount = computed(() => {
   const { known = 0, rescheduled = 0, updated = 0, waiting_dangers: dangers = [] } = report.value!
   // One known row may have changed in several ways.
@@ -58,37 +46,19 @@ const changedCount = computed(() => {
 })
 /** The known rows that the last import has changed, as its preview counted them. */
 const changedByImport = ref(0)
-const importableCount = computed(
-  () => (isImported.value ? 0 : (report.value!.new ?? 0) + changedCount.value) + placedCount.value,
-)
+const importableCount = computed(() => (isImported.value ? 0 : (report.value!.new ?? 0) + changedCount.value))
 const offersResults = computed(
   () => canDownload && props.kind === 'tickets' && (isImported.value || !!report.value?.known),
 )
-const hasRowsToCreate = () => unplacedRows.value.length > 0 || (!isImported.value && !!report.value?.new)
+const hasRowsToCreate = () => !isImported.value && !!report.value?.new
 const lacksPhones = computed(() => report.value?.columns.phone === '' && hasRowsToCreate())
 const summary = computed(() => {
   const { rows, new: newCount = 0, known = 0, faulty = 0, left } = report.value!
   const changed = isImported.value ? Math.min(known, changedByImport.value) : 0
   if (isImported.value || left) return t.imported(rows, newCount + changed, known - changed, faulty)
-  const counts = t.checked(rows, importableCount.value, known - changedCount.value, faulty - placedCount.value)
+  const counts = t.checked(rows, importableCount.value, known - changedCount.value, faulty)
   return changedCount.value ? `${counts} ${deskWords.updates(changedCount.value)}` : counts
 })
-
-function setGrid(rows: { row: number }[], [code]: string[]) {
-  const place = findPlace(code)
-  for (const { row } of rows) mapping.grids[row] = (place?.tier === 'building' ? place.parent : code) ?? ''
-}
-
-/** The row whose grid was selected last. A button offers that grid to other rows with its address. */
-const lastPlaced = ref<SheetFault>()
-const conflictingRows = computed(() =>
-  lastPlaced.value ? rowsWithDifferentGrid(lastPlaced.value, unplacedRows.value, mapping.grids) : [],
-)
-
-function placeRow(row: SheetFault, codes: string[]) {
-  setGrid(rowsToPlaceTogether(row, unplacedRows.value, mapping.grids), codes)
-  lastPlaced.value = row
-}
 
 function startImport() {
   if (!report.value?.left) changedByImport.value = isImported.value ? 0 : changedCount.value
@@ -146,41 +116,6 @@ const exportResults = () => importing.run(() => downloadResults(source.value!))
         {{ (isImported || report.left ? t.updated : t.toUpdate)(report.updated) }}
       </p>
       <SheetReturns :report="report" :is-done="isImported || !!report.left" />
-      <section v-if="unplacedRows.length">
-        <h3>{{ t.unplaced }}</h3>
-        <p class="soft">{{ t.unplacedHow }}</p>
-        <ul>
-          <li v-for="unplacedRow in unplacedRows.slice(0, MAX_VISIBLE_ROWS)" :key="unplacedRow.row" class="placing">
-            <label :for="`grid-${unplacedRow.row}`">{{ t.row(unplacedRow.row) }} {{ unplacedRow.value }}</label>
-            <PickField
-              :id="`grid-${unplacedRow.row}`"
-              :model-value="mapping.grids[unplacedRow.row] ? [mapping.grids[unplacedRow.row]!] : []"
-              :label="t.grid"
-              :items="placeOptions"
-              @update:model-value="placeRow(unplacedRow, $event)"
-            />
-            <button
-              v-if="unplacedRow === lastPlaced && mapping.grids[unplacedRow.row] && conflictingRows.length"
-              type="button"
-              class="button plain alike"
-              @click="setGrid(conflictingRows, [mapping.grids[unplacedRow.row]!])"
-            >
-              {{ t.alike(conflictingRows.length) }}
-            </button>
-          </li>
-          <li v-if="countHidden(unplacedRows)" class="soft">{{ t.moreUnplaced(countHidden(unplacedRows)) }}</li>
-          <li v-if="rowsWithoutGrid.length > 1" class="placing">
-            <label for="grid-rest">{{ t.rest(rowsWithoutGrid.length) }}</label>
-            <PickField
-              id="grid-rest"
-              :model-value="[]"
-              :label="t.grid"
-              :items="placeOptions"
-              @update:model-value="setGrid(rowsWithoutGrid, $event)"
-            />
-          </li>
-        </ul>
-      </section>
       <section v-if="report.reworded?.length">
         <h3>{{ t.reworded }}</h3>
         <p v-if="report.reworded.some(each => each.is_added)" class="soft">{{ t.rewordedHow }}</p>
@@ -239,16 +174,6 @@ const exportResults = () => importing.run(() => downloadResults(source.value!))
 li {
   padding: var(--gap-2) 0;
   border-top: 1px solid var(--line);
-}
-.placing {
-  display: grid;
-  align-items: center;
-  gap: var(--gap-4);
-  grid-template-columns: minmax(0, 1fr) auto;
-}
-.alike {
-  grid-column: 1 / -1;
-  justify-self: end;
 }
 .counts {
   padding: var(--gap-3);

@@ -22,7 +22,6 @@ import Listing from '../../ui/Listing.vue'
 import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { downloadResultsForDay } from './importer'
-import { useMissingTickets } from './missing'
 import ResultsNotice from './ResultsNotice.vue'
 import SheetImport from './SheetImport.vue'
 import { t as deskWords } from './words'
@@ -46,7 +45,6 @@ const groups = computed(() => {
   })
   return listed.size ? all.filter(({ tickets }) => tickets.length) : all.slice(-1)
 })
-const missing = useMissingTickets(() => groups.value.flatMap(({ tickets }) => tickets.map(({ ticket }) => ticket)))
 const isReplied = (ticket: TicketCase): boolean => !!openTicketsQuery.data.value?.replied?.includes(ticket.case_id)
 const WITH_OUTCOME = ['answered', 'checked', 'closed', 'archived', 'refused', 'cancelled']
 const listMarks = (ticket: TicketCase) => [
@@ -63,23 +61,9 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
 <template>
   <Frame :title="t.title">
     <PageLayout :heading="t.title">
-      <SheetImport
-        v-if="hasRole('hotline')"
-        kind="tickets"
-        @imported="openTicketsQuery.refresh"
-        @reported="(file, report) => missing.remember(file, report.unplaced ?? [])"
-      >
+      <SheetImport v-if="hasRole('hotline')" kind="tickets" @imported="openTicketsQuery.refresh">
         <template #beforeDownload><ResultsNotice :unconfirmed="awaitingReply.length" /></template>
       </SheetImport>
-      <PageSection v-if="missing.values.tickets.length" :heading="deskWords.missing(missing.values.tickets.length)">
-        <p class="fault">{{ deskWords.missingHow }}</p>
-        <ul>
-          <li v-for="{ ticket, due_at } in missing.values.tickets" :key="ticket">
-            {{ ticket }} {{ due_at && formatDeadline(due_at) }}
-            <button type="button" class="button plain" @click="missing.forget([ticket])">{{ deskWords.forget }}</button>
-          </li>
-        </ul>
-      </PageSection>
       <details v-if="hasRole('hotline')" class="fold">
         <summary>{{ t.withoutFile }}</summary>
         <ResultsNotice :unconfirmed="awaitingReply.length" />

@@ -1,4 +1,4 @@
-import { reactive, ref, shallowRef } from 'vue'
+import { ref, shallowRef } from 'vue'
 import { api, download } from '../../api/client'
 import { url } from '../../api/routes'
 import type { SheetReport } from '../../api/types'
@@ -40,25 +40,19 @@ function mergeReports(total: SheetReport | undefined, part: SheetReport): SheetR
   }
 }
 
-/** Check a spreadsheet, map its columns and places, and import it. The file is not stored on the device. */
+/** Check a spreadsheet, map its columns, and import it. The file is not stored on the device. */
 export function useSheetImport(kind: ImportKind) {
   const source = shallowRef<ImportSource>()
   const report = shallowRef<SheetReport>()
   const isImported = ref(false)
-  const mapping = reactive({ grids: {} as Record<string, string> })
   /** Holds the file's name during an import, so that an interruption can be reported after a reload. */
   const unfinished = useForm({ draft: `import ${kind}`, initial: { name: '' } })
   let importId = ''
-  const unplacedRows = () => report.value?.faults?.filter(({ cause }) => cause === 'place') ?? []
 
   function upload({ dryRun, start = 0 }: { dryRun: boolean; start?: number | undefined }): Promise<SheetReport> {
     const options = { timeoutS: UPLOAD_TIMEOUT_S }
     return kind === 'tickets'
-      ? api.post(
-          '/city-tickets/imports',
-          buildUpload(source.value!, { dry_run: dryRun, grids: JSON.stringify(dryRun ? {} : mapping.grids) }),
-          options,
-        )
+      ? api.post('/city-tickets/imports', buildUpload(source.value!, { dry_run: dryRun }), options)
       : api.post(
           '/history/imports',
           buildUpload(source.value!, { dry_run: dryRun, start, import_id: importId }),
@@ -67,22 +61,11 @@ export function useSheetImport(kind: ImportKind) {
   }
 
   async function check(next: ImportSource): Promise<void> {
-    const earlier = next.file.name === source.value?.file.name ? unplacedRows() : []
-    const hasSameRows = next.file === source.value?.file && next.sheet === report.value?.match?.sheet
-    const { grids } = mapping
+    if (next.file !== source.value?.file || next.sheet !== report.value?.match?.sheet) importId = uuid()
     report.value = undefined
-    if (!hasSameRows) {
-      mapping.grids = {}
-      importId = uuid()
-    }
     source.value = next
     isImported.value = false
     report.value = await upload({ dryRun: true })
-    // Rows shift in a corrected file, so carry the selected grids over by address, where that is unambiguous.
-    for (const { row, address } of unplacedRows()) {
-      const [grid, ...others] = new Set(earlier.filter(each => each.address === address).map(each => grids[each.row]))
-      if (address && grid && !others.length) mapping.grids[row] = grid
-    }
   }
 
   /** Import every row. A long file takes several requests; each response says how many rows are left. */
@@ -99,5 +82,5 @@ export function useSheetImport(kind: ImportKind) {
     unfinished.reset()
   }
 
-  return { source, report, isImported, mapping, unfinished, check, importAll }
+  return { source, report, isImported, unfinished, check, importAll }
 }

@@ -33,9 +33,6 @@ const zh = {
   unconfirmed: (n: string): string => `全区还有${n}件答复没有确认。下载的表里如果有这些工单，“区答复”是空的。`,
   confirmThem: '到待办里确认',
   columnToSend: '发给市平台请用“区答复”一列，它只有确认过的答复。“办理结果”一列供核对，可能还没有确认。',
-  missing: (n: number): string => `${n}件工单还没有导入，没有人在办`,
-  missingHow: '请再选一次文件，给它们选好网格后导入。这条提醒只记在这台电脑上。',
-  forget: '已另行处理',
 }
 
 const en: typeof zh = {
@@ -69,9 +66,6 @@ const en: typeof zh = {
     `Replies in the district that are not confirmed: ${n}. If the file has any of these tickets, their 区答复 is empty.`,
   confirmThem: 'Confirm them in To do',
   columnToSend: 'Send the city the column 区答复, which has only confirmed replies. 办理结果 may be unconfirmed.',
-  missing: n => `Tickets that are not imported, and that nobody is working on: ${n}`,
-  missingHow: 'Choose the file again, give them a grid and import them. Only this computer keeps this reminder.',
-  forget: 'Dealt with otherwise',
 }
 
 export const t = bilingual(zh, en)

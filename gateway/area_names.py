@@ -1,0 +1,291 @@
+"""Finds streets, towns, communities and villages in a text, by how Chinese addresses are written. Pure."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from enum import Enum, IntEnum, auto
+from typing import NamedTuple
+
+from chassis.pinyin import to_pinyin
+from chassis.tables.addresses import make_searchable
+from contracts.registry.events import Tier
+from contracts.registry.views.reference import PlaceView
+from gateway.gazetteer import Gazetteer
+
+# A town becomes a street and a village a community, and people go on using the old word.
+_ENDINGS = {
+    Tier.STREET: ("街道", "街办", "办事处", "镇", "乡", "苏木"),
+    Tier.COMMUNITY: ("社区", "村", "居委", "嘎查"),
+}
+_OFFICIAL = {
+    Tier.STREET: re.compile(
+        "(.+?)(?:街道(?:办事处|办)?|地区(?:办事处)?|办事处|镇|(?:.族)*民?族?乡|苏木|街)?(?:人民政府)?"
+    ),
+    Tier.COMMUNITY: re.compile("(.+?)(?:社区|村|嘎查)?(?:[村居]委会|(?:[村居]民)?委员会|工作站)?"),
+}
+_ENDING = re.compile("村|社区|[镇乡]|街道")
+_CLAUSES = re.compile(r"[，,。；;！!？?\n]")
+# Every pattern looks at this much on one side of a name, so that the time is linear in the text.
+_WINDOW = 16
+
+# What stands before a name.
+_UNIT = "[省市县区旗镇乡道办处]"
+_START = re.compile(
+    rf"(?:^|{_UNIT}的?|[住是系为于在到至自从往去和与及的们原]|反[映应]|投诉|举报|地[址点]|\d)$"
+)
+_ADDRESS = re.compile(f"(?:^|{_UNIT}|住|(?<![正现])在|位于|[我们人]是|来自|地[址点])$")
+_PART_OF_OTHER_NAME = re.compile("[上下东西南北前后大小新老里外]$")
+_PRAISE = re.compile("(?:建设|打造|[创构共争]建|争创|[成评]为)$")
+_COUNTY = re.compile(
+    r"(\w\w(?<![我本该全贵小社辖城片园景山地校厂市郊灾库])[县区旗]|\w[县旗](?<![我本该全贵]县))的?(\w{1,4}(?:镇|乡|街道办?))?$"
+)
+_HOME = re.compile(r"(?:住|家在|[我们人][是系]|来自|户[籍口]|老家|[祖原]籍)\w{0,14}$")
+_MATTER = re.compile(r"(?:位于|地处|反[映应]|投诉|举报|地点|发现|路过|途经|事发|(?<![住家现籍口])在)\w{0,8}$")
+_COMPARISON = re.compile("(?:隔壁|[邻临]近|相邻|邻村|毗邻|比如|例如|不如|像)的?$")
+_JOINING = frozenset({"", *"和与及至到"})
+
+# What follows a name.
+_ROAD = re.compile(
+    r"[东西南北中一二三四五]?(?:路(?![灯面边况])|大?街|大道|巷)|高速|(?:地铁|公交|火车|高铁|收费)?站(?!点)"
+)
+_ROAD_AFTER_ENDING = re.compile(r"[东西南北中]路|路[\d口与]|大[道街]|(?:地铁|火车|高铁|收费)?站(?!点)")
+_LANDMARK = re.compile(
+    r"\w{0,2}(?:[小中大]学|学[校院]|医院|公司|银行|[广市商]场|[公花家]园|小区|大[厦桥]|酒店|超市|水库)|[河湖山桥苑园县市区]"
+)
+_OFFICE = re.compile("办|政府|派出所|卫生院|司法所|人(?!民)|的?[村居]民")
+_GROUP = re.compile(r"第?[一二三四五六七八九十\d]{1,3}[组队社](?!区)|的?村民")
+_SOME_VILLAGE = re.compile(r"\w{1,3}(?:村|社区)")
+_ELSEWHERE_BY_DAY = re.compile(r"\w{0,4}(?:上[学班]|读书|工作|打工|务工|住院)")
+
+# Before 社区 or 街道 these are also verbs: 建设社区食堂.
+_VERBS = frozenset(["建设", "新建", "联合", "团结", "振兴", "发展", "解放", "中心"])
+# Most counties have a place of such a name, and most texts use the word otherwise.
+_WIDESPREAD = re.compile(
+    f"{'|'.join(_VERBS)}|城[关东西南北郊中]|[东西南北][关街城门]|"
+    "和平|幸福|胜利|新华|人民|红旗|光明|前进|太平|平安|和谐|文明|文化|朝阳|向阳|东风|新城|新兴|公园|.+[站场院区]"
+)
+_USUAL_LENGTH, _MAX_MISTYPED_LENGTH = 2, 4
+
+
+class Role(IntEnum):
+    """What a place is to the writer, from the likeliest to be the place of the matter."""
+
+    MATTER = auto()
+    UNSAID = auto()
+    HOME = auto()
+
+
+class Mention(NamedTuple):
+    """A name in a text, as searchable `words`, with the `codes` of all its bearers.
+
+    `is_joined` says that it is listed together with the name before it.
+    """
+
+    codes: frozenset[str]
+    words: str
+    role: Role = Role.UNSAID
+    is_joined: bool = False
+
+
+class _Form(Enum):
+    FULL = auto()  # 槐坪村
+    BARE = auto()  # 槐坪
+    FORMER_TOWN = auto()  # 槐坪乡: a town that is merged into another usually stays as a village.
+
+
+class _Spelling(NamedTuple):
+    place: PlaceView
+    stem: str
+    form: _Form
+
+
+class _Context(NamedTuple):
+    """The text on both sides of a name.
+
+    `above` are the places named directly before it, and `confirmed` the towns of the village named directly
+    after it.
+    """
+
+    before: str
+    after: str
+    above: frozenset[str]
+    confirmed: set[str | None]
+
+
+class AreaNames:
+    """The streets and communities of a district, by their official names and the usual short forms."""
+
+    def __init__(self, names: Iterable[tuple[str, PlaceView]]) -> None:
+        self._spellings = defaultdict[str, list[_Spelling]](list)
+        self._district, self._towns = set[str](), set[str]()
+        for written, place in names:
+            if not (name := make_searchable(written)):
+                continue
+            if place.tier == Tier.STREET:
+                self._towns.add(place.code)
+            if place.tier == Tier.DISTRICT:
+                self._district.add(name[-3:])
+            elif place.tier in _ENDINGS:
+                for each, spelling in dict(_list_spellings(name, place)).items():
+                    self._spellings[each].append(spelling)
+        self._by_sound = defaultdict[str, list[str]](list)
+        for each, (first, *_) in self._spellings.items():
+            if first.form is _Form.FULL and len(first.stem) >= _USUAL_LENGTH:
+                self._by_sound[to_pinyin(each)].append(each)
+        self._gazetteer = Gazetteer((each, "") for each in self._spellings)
+
+    def read(self, text: str) -> Iterator[Mention]:
+        """Yield the streets and communities that a text names, in its order.
+
+        A town that is followed by one of its villages counts as that village.
+        """
+        clauses = [make_searchable(each) for each in _CLAUSES.split(text)]
+        names_district = any(name in each for name in self._district for each in clauses)
+        follows_home = False
+        for clause in filter(None, clauses):
+            found = self._read_clause(clause, names_district=names_district, follows_home=follows_home)
+            follows_home = any(each.role is Role.HOME for each in found)
+            yield from found
+
+    def read_cell(self, cell: str) -> list[Mention]:
+        """Return what a cell names that holds nothing but a place, so that a bare name is enough."""
+        spellings = self._spellings.get(make_searchable(cell), ())
+        codes = _prefer_towns([each for each in spellings if each.form is not _Form.FORMER_TOWN])
+        return [Mention(codes, cell)] if codes else list(self.read(cell))
+
+    def _correct(self, clause: str) -> str:
+        """Correct names with one wrong character of the right sound: 怀坪村 for 槐坪村."""
+        letters = list(clause)
+        for ending in _ENDING.finditer(clause):
+            starts = range(max(0, ending.start() - _MAX_MISTYPED_LENGTH), ending.start() - 1)
+            names = {start: clause[start : ending.end()] for start in starts}
+            if not self._spellings.keys().isdisjoint(names.values()):
+                continue
+            for start, name in names.items():
+                alike = [each for each in self._by_sound.get(to_pinyin(name), ()) if _differ_once(each, name)]
+                if len(alike) == 1 and _ADDRESS.search(clause[max(0, start - _WINDOW) : start]):
+                    letters[start : ending.end()] = alike[0]
+                    break
+        return "".join(letters)
+
+    def _read_clause(self, typed: str, *, names_district: bool, follows_home: bool) -> list[Mention]:
+        clause, found, last_end = self._correct(typed), list[Mention](), 0
+        ends = dict(self._gazetteer.find_spans(clause))
+        for start, end in ends.items():
+            before, after = clause[max(0, start - _WINDOW) : start], clause[end : end + _WINDOW]
+            gap = clause[last_end:start] if found and start - last_end < _WINDOW else None
+            spellings = self._spellings[clause[start:end]]
+            above = found[-1].codes if gap in {"", "办", "办事处", "的"} else frozenset()
+            following = self._spellings[clause[end : ends[end]]] if end in ends else ()
+            context = _Context(before, after, above, {each.place.parent for each in following})
+            inside = [each for each in spellings if each.place.parent in above]
+            meant = [
+                each
+                for each in inside or spellings
+                if self._is_meant(each, context)
+                and not self._is_foreign(each, context, strictly=names_district)
+            ]
+            codes = _prefer_towns(meant)
+            # After another town, a village's name is that of a namesake which the list lacks.
+            if not codes or (above & self._towns and not inside and codes.isdisjoint(self._towns)):
+                continue
+            if inside:
+                found[-1] = found[-1]._replace(codes=codes, words=found[-1].words + typed[last_end:end])
+            else:
+                role = Role.MATTER if follows_home and not before else _find_role(context)
+                found.append(Mention(codes, typed[start:end], role, is_joined=gap in _JOINING))
+            last_end = end
+        return found
+
+    def _is_meant(self, spelling: _Spelling, context: _Context) -> bool:
+        """Return whether a name stands for its place here, and is not a word or part of another name."""
+        if _COMPARISON.search(context.before):
+            return False
+        if spelling.place.code in context.confirmed:
+            return True
+        if spelling.form is _Form.BARE:
+            return not _ROAD.match(context.after) and self._is_bare_name_meant(spelling, context)
+        return not _ROAD_AFTER_ENDING.match(context.after) and self._is_full_name_meant(spelling, context)
+
+    def _is_full_name_meant(self, spelling: _Spelling, context: _Context) -> bool:
+        (place, stem, form), before = spelling, context.before
+        if place.parent in context.above or self._follows_district(before):
+            return True
+        if stem in _VERBS:
+            return bool(_ADDRESS.search(before))
+        if len(stem) < _USUAL_LENGTH or form is _Form.FORMER_TOWN:
+            return bool(_START.search(before))
+        is_longer = _PART_OF_OTHER_NAME.search(before) and _START.search(before[:-1])
+        return not is_longer and not (_WIDESPREAD.fullmatch(stem) and _PRAISE.search(before))
+
+    def _is_bare_name_meant(self, spelling: _Spelling, context: _Context) -> bool:
+        """Return whether a name without its ending is an address, and not that of a school or a firm."""
+        (place, stem, _), (before, after, above, _) = spelling, context
+        is_town, is_plain = place.tier == Tier.STREET, not _WIDESPREAD.fullmatch(stem)
+        if (_OFFICE if is_town else _GROUP).match(after) and (is_plain or _ADDRESS.search(before)):
+            return is_town or bool(_START.search(before)) or self._follows_district(before)
+        if is_plain and place.parent in above:
+            return True
+        if not is_plain or _LANDMARK.match(after):
+            return False
+        if is_town:
+            is_address = before.endswith(("县", "区", "住", "住在", "家在", "位于", "来自"))
+            return is_address or self._follows_district(before) or bool(_SOME_VILLAGE.match(after))
+        return len(stem) > _USUAL_LENGTH and bool(_ADDRESS.search(before) or self._follows_district(before))
+
+    def _follows_district(self, before: str) -> bool:
+        return any(before.endswith((each, each[:-1])) for each in self._district if len(each) > _USUAL_LENGTH)
+
+    def _is_foreign(self, spelling: _Spelling, context: _Context, *, strictly: bool) -> bool:
+        """Return whether a name belongs to another county.
+
+        Another county's name alone is enough only `strictly`, in a text that also names ours. People in a
+        development zone write the district around it, and a renamed county keeps its old name for years.
+        """
+        county = _COUNTY.search(context.before)
+        if not county or spelling.place.parent in context.above:
+            return False
+        if any(county[1][:-1].endswith(each[:-1]) for each in self._district):
+            return False
+        is_doubtful = county[2] or _WIDESPREAD.fullmatch(spelling.stem)
+        return strictly or bool(is_doubtful and spelling.place.code not in context.confirmed)
+
+
+def _list_spellings(name: str, place: PlaceView) -> Iterator[tuple[str, _Spelling]]:
+    tier = Tier(place.tier)
+    stem = found[1] if (found := _OFFICIAL[tier].fullmatch(name)) else name
+    # 杏岭村村委会 is the committee of 杏岭村, and 青石街社区 is also called 青石社区.
+    short = stem.removesuffix("村") if tier is Tier.COMMUNITY else stem
+    stems = {stem, short or stem, *([stem[:-1]] if stem.endswith("街") and len(stem) > _USUAL_LENGTH else ())}
+    for each in sorted(stems, key=len):
+        if len(each) >= _USUAL_LENGTH:
+            yield each, _Spelling(place, each, _Form.BARE)
+            if tier is Tier.COMMUNITY and place.parent and not _WIDESPREAD.fullmatch(each):
+                yield from ((each + end, _Spelling(place, each, _Form.FORMER_TOWN)) for end in "镇乡")
+    for each in sorted(stems, key=len, reverse=True):
+        # 新村 is a village, but 新社区 is any new community.
+        endings = (end for end in _ENDINGS[tier] if len(each) > 1 or each + end in name or end == "村")
+        yield from ((each + end, _Spelling(place, each, _Form.FULL)) for end in endings)
+    if name != stem:
+        yield name, _Spelling(place, short or stem, _Form.FULL)
+
+
+def _differ_once(one: str, other: str) -> bool:
+    return len(one) == len(other) and sum(map(str.__ne__, one, other, strict=True)) == 1
+
+
+def _prefer_towns(spellings: list[_Spelling]) -> frozenset[str]:
+    """Return the codes for a name. If a town and a village share it, the town is meant."""
+    towns = {each.place.code for each in spellings if each.place.tier == Tier.STREET}
+    villages = {
+        each.place.parent if each.form is _Form.FORMER_TOWN else each.place.code for each in spellings
+    }
+    return frozenset(towns or filter(None, villages))
+
+
+def _find_role(context: _Context) -> Role:
+    before, after, *_ = context
+    home, matter = _HOME.search(before), _MATTER.search(before)
+    if matter and not (home and home.start() > matter.start()) and not _ELSEWHERE_BY_DAY.match(after):
+        return Role.MATTER
+    return Role.HOME if home or after.startswith(("村民", "居民", "的村民", "的居民")) else Role.UNSAID
