@@ -139,7 +139,7 @@ const choices = useChoices(() => view.value, classify)
       </template>
     </Case>
     <!-- On a slow line or offline, the list's own words are enough to decide. -->
-    <PageLayout v-else :heading="caseTitle(report.text || report.excerpt, report)" :rail-label="t.similar">
+    <PageLayout v-else :heading="caseTitle(report.excerpt || report.text, report)" :rail-label="t.similar">
       <template #above>
         <span class="soft">{{ report.number }}</span>
       </template>
