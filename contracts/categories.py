@@ -56,6 +56,8 @@ class Flag(StrEnum):
     # It may concern a household, so recurring problems are grouped only by a named place. Without this,
     # a private category makes none.
     GROUPED_BY_NAME = "grouped_by_name"
+    # 书面答复: its cases are answered in writing, unless a dispatcher decides otherwise.
+    WRITTEN = "written"
     # The published figures count its cases apart from the headline, as disputes or as petitions.
     COUNTED_AS_DISPUTE = "counted_as_dispute"
     COUNTED_AS_PETITION = "counted_as_petition"

@@ -28,6 +28,7 @@ PURPOSE_NAMES: Mapping[Purpose, Text] = {
     Purpose.NEIGHBOUR_DISPUTE: Text("disputes between neighbours", "邻里纠纷"),
 }
 FLAG_NAMES: Mapping[Flag, Text] = {
+    Flag.WRITTEN: Text("answered in writing", "书面答复"),
     Flag.PUBLISHABLE: Text("may be put on the public list", "可选入公开列表"),
     Flag.OUTAGE: Text("may be announced as an incident", "可合并为突发事件"),
     Flag.CATALOGUE: Text("stands in the catalogue", "列入办事指南"),

@@ -31,7 +31,7 @@ class Change(StrEnum):
     SUSPENSION_DENIED = "suspension_denied"  # 不予挂起
     RESUMED = "resumed"  # 恢复
     PART_EXCUSED = "part_excused"  # 协办免办
-    CORRECTED = "corrected"  # 更正类别
+    CORRECTED = "corrected"  # 更正类别, 更改办理方式
 
 
 class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):
@@ -40,7 +40,7 @@ class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):
     `due_at` is this department's due time. `again` is the number of earlier deliveries. `state` can be other
     than `offered` if the department asked for its open orders again. If `designated` is true, the order
     cannot be returned. `city_due_at` is the deadline of the city's 12345 platform, if it waits for the case.
-    Work to the earlier of the two times.
+    Work to the earlier of the two times. If `written` is true, answer in writing: the result needs no file.
 
     `community` and `grid` each hold the code of the narrowest known place at or above their level. If the
     place is unknown, that is the district's code. With `place_unconfirmed`, a danger could not wait for
@@ -66,13 +66,14 @@ class OrderOffered(msgspec.Struct, frozen=True, kw_only=True):
     state: str = "offered"
     city_due_at: datetime | msgspec.UnsetType = msgspec.UNSET
     place_unconfirmed: bool | msgspec.UnsetType = msgspec.UNSET
+    written: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderChanged(msgspec.Struct, frozen=True, kw_only=True):
     """The district centre has changed an order of this department.
 
     A recall has `continues_under` if the case has joined an incident that this department leads. It is the
-    `case_id` of the incident's order, under which the work goes on.
+    `case_id` of the incident's order, under which the work goes on. `written` is as in the offer.
     """
 
     type: ClassVar[str] = "department.order.changed.v1"
@@ -84,6 +85,7 @@ class OrderChanged(msgspec.Struct, frozen=True, kw_only=True):
     due_at: datetime | None = None
     review_on: date | None = None
     continues_under: UUID | msgspec.UnsetType = msgspec.UNSET
+    written: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderUrged(msgspec.Struct, frozen=True, kw_only=True):

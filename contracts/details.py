@@ -77,7 +77,7 @@ VALUES = {
     "archive": Text("compressed folder", "压缩包"),
     "empty": Text("file without content", "空文件"),
     "gif": Text("GIF", "GIF动图"),
-    "office_file": Text("Word, Excel or PowerPoint file", "Word、Excel或PPT文件"),
+    "office_file": Text("spreadsheet or other office file", "Excel、PPT等办公文件"),
     "other_picture": Text("picture in another format", "其他格式的图片"),
     "sound": Text("sound recording", "录音"),
     "place": Text("a point, an address or a grid that is new", "新的位置、地址或网格"),

@@ -479,8 +479,8 @@ CODES: dict[str, Problem] = {
     "media_type_refused": Problem(
         415,
         "This file cannot be used. "
-        "Send a photo (JPEG, HEIC, PNG, WebP), a video (MP4, MOV, 3GP, WebM), a recording or a PDF",
-        "不能使用这个文件，请上传照片（JPEG、HEIC、PNG、WebP）、视频（MP4、MOV、3GP、WebM）、录音或PDF",
+        "Send a photo (JPEG, HEIC, PNG, WebP), a video (MP4, MOV, 3GP, WebM), a recording, PDF or Word",
+        "不能使用这个文件，请上传照片（JPEG、HEIC、PNG、WebP）、视频（MP4、MOV、3GP、WebM）、录音、PDF或Word",
     ),
     "video_too_long": Problem(
         422, "The video is longer than two minutes; please shorten it", "视频超过两分钟，请剪短后上传"

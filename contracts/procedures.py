@@ -72,6 +72,7 @@ class Rules(msgspec.Struct, frozen=True, kw_only=True):
     `verifier` checks the result, with a photo and a position if `on_site`. The `caller` makes the return
     visit. The place of a case is published only if `public` is true. `findings` are the procedure's possible
     conclusions. If `reworks` is true, a failed check is rework 返工, which gets half the time limit.
+    If `may_be_written`, a written answer 书面答复 can take the place of photos and the check.
     """
 
     audience: CaseAudience
@@ -84,6 +85,7 @@ class Rules(msgspec.Struct, frozen=True, kw_only=True):
     findings: tuple[Finding, ...] = ()
     remedy: Remedy = Remedy.ANOTHER_CYCLE
     reworks: bool = True
+    may_be_written: bool = False
 
 
 CENTRE = frozenset({Role.DISPATCHER, Role.INSPECTOR})
@@ -98,6 +100,7 @@ _IN_THE_OPEN = Rules(
     caller=Role.CLERK,
     on_site=True,
     public=True,
+    may_be_written=True,
 )
 _AT_THE_WINDOW = Rules(
     audience=CaseAudience.WINDOW,
@@ -138,7 +141,8 @@ STAND_INS = {Role.DISPATCHER: Role.INSPECTOR, Role.INSPECTOR: Role.DISPATCHER}
 @cache
 def _narrow_rules(procedure: Procedure, audience: CaseAudience) -> Rules:
     own = PROCEDURES[procedure]
-    return replace(AUDIENCES[audience], findings=own.findings, remedy=own.remedy, reworks=own.reworks)
+    kept = ("findings", "remedy", "reworks", "may_be_written")
+    return replace(AUDIENCES[audience], **{name: getattr(own, name) for name in kept})
 
 
 class Restriction(msgspec.Struct, frozen=True, kw_only=True):

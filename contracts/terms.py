@@ -101,6 +101,8 @@ _LIFE_CYCLES: Mapping[str, tuple[_Words, _Words]] = {
             "complete_part": ("协办办结", "Complete a part"),
             "excuse_part": ("协办免办", "Excuse a part"),
             "complete": ("办结反馈", "Complete"),
+            "answer_for_unit": ("代录答复", "Record the unit's answer"),
+            "case.handling_changed": ("更改办理方式", "Handling changed"),
         },
     ),
     "topic": (

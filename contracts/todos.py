@@ -43,6 +43,7 @@ class TodoKind(StrEnum):
     REDIRECT = "redirect"  # 改派: a returned or recalled order
     ORDER = "order"  # 工单: an order of the reader's department, community or company
     SUPERVISION = "supervision"  # 督办
+    UNATTENDED = "unattended"  # 无人接单: an order of a unit that has neither an account nor software
     UNSIGNED = "unsigned"  # an order that nobody has signed for in time
     OVERDUE = "overdue"  # 催办: a late order
     # The subject is a case.
@@ -87,6 +88,7 @@ class TodoKind(StrEnum):
     # The operator's.
     SETUP = "setup"  # 开通: the checklist is unfinished
     VACANT_CENTRE = "vacant_centre"  # the subject is a community that has other staff, but no clerk
+    VACANT_INSPECTOR = "vacant_inspector"  # nobody can stand in for a dispatcher who is barred from a case
     PARKED = "parked"  # the subject is a service, which has `count` parked messages
 
 

@@ -24,6 +24,9 @@ SENTENCES = {
     "apply for yourself or your household; others apply at the service centre": (
         "只能为本人或同户的家人申请，其他人请到社区服务中心办理"
     ),
+    "nobody else could check this answer; choose another unit, or have an account opened": (
+        "代录之后没有别人可以核查，请改交其他单位，或请管理员开通账号"
+    ),
     "the applicant has died; discontinue the application, or pass it on as it is": (
         "申请人已去世，请终止办理，或按现有材料转交承办单位"
     ),
@@ -61,6 +64,7 @@ SENTENCES = {
     "only the election committee and the new members record the handover, each with their own sign-in": (
         "工作移交须由选举委员会或新一届成员本人登录后登记"
     ),
+    "the case is handled in this way already; choose the other": "现在就是这种办理方式，请选另一种",
     "the supervisory committee records the appraisal; its members sign in with their own phones": (
         "民主评议由居务监督委员会登记，请其成员用本人手机号登录"
     ),
@@ -518,6 +522,7 @@ SENTENCES = {
     "this dispute has changed; reload the page to see how it stands": (
         "这条异议的状态已有变化，请刷新页面查看"
     ),
+    "this unit can answer for itself; urge it, or recall the order": "该单位可以自己答复，请催办，或收回工单",
     "this task awaits a ruling; wait for it, or have the committee take its dispute back": (
         "这件事正在等待裁定；请等裁定结果，或由居委会撤回异议"
     ),

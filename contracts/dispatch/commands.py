@@ -243,6 +243,19 @@ class ExcusePart(OrderCommand):
     expected_version: Version | None = None
 
 
+class AnswerForUnit(OrderCommand):
+    """代录答复: record the result of a lead that has neither an account nor software, and complete its order.
+
+    It needs the same files as the lead's own result. `contact` is when and how the reporter was told.
+    """
+
+    method: ClassVar[str] = "answer_for_unit"
+    text: Annotated[str, words(1, 5_000), read_by(Readers.REPORTER)]
+    contact: ContactRecord
+    evidence: tuple[Evidence, ...] = ()
+    expected_version: Version | None = None
+
+
 class MakeSandboxOrder(OrderCommand):
     """演练工单: make an order for the sandbox department `SBX`, to test a department's software.
 

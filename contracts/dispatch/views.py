@@ -144,7 +144,7 @@ class Ledger(msgspec.Struct, frozen=True, kw_only=True):
 class OrderAction(msgspec.Struct, frozen=True, kw_only=True):
     """A step that the caller may take now, named as in `/reference/terms`, and the input that it needs.
 
-    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document` (a PDF or a photo),
+    `needs` can have `text` (1 to 5,000 characters), `contact`, `photo`, `document` (any paper or photo),
     `legal_basis`, `department`, `days`, `reason` and `review_on`. With `days`, `most_days` is the most that
     can be asked for, and `working_days` says whether they are working days or calendar days.
     """
@@ -196,6 +196,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     have redirected a case whose order is returned or recalled.
     `is_incident` marks an incident's main case, whose `grid` lies in only one of the incident's `places`.
     `is_private` comes with the excerpt; a client stores an order only if it is false.
+    `written` marks a written answer 书面答复, whose result needs no file.
     """
 
     order_id: UUID
@@ -247,6 +248,7 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     meaning: Meaning | msgspec.UnsetType = msgspec.UNSET
     is_incident: bool | msgspec.UnsetType = msgspec.UNSET
     is_private: bool | msgspec.UnsetType = msgspec.UNSET
+    written: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -89,6 +89,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     `possible` marks a danger that is not certain. `submitter_id` is the resident who sent an application from
     home; its reporter is the applicant. `meaning` is the one that the category's code had when the case got
     it, and is absent for the first. `place_unconfirmed` marks a danger's place that nobody has stated.
+    `written` marks a written answer 书面答复, which needs no photo or check.
     """
 
     type: ClassVar[str]
@@ -107,6 +108,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     submitter_id: UUID | UnsetType = UNSET
     meaning: int | UnsetType = UNSET
     place_unconfirmed: bool | UnsetType = UNSET
+    written: bool | UnsetType = UNSET
 
 
 class OpenCaseEvent(CaseEvent, frozen=True, kw_only=True):
@@ -572,8 +574,18 @@ class CaseResumed(AcceptedCaseEvent, frozen=True, kw_only=True):
     department: str
 
 
+class CaseHandlingChanged(AcceptedCaseEvent, frozen=True, kw_only=True):
+    """更改办理方式: the `lead` now answers in writing, or on site, as `written` says."""
+
+    type: ClassVar[str] = "intake.case.handling_changed.v1"
+    lead: str | None
+
+
 class CaseAnswered(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """反馈: the department has handed in its result, which the `next_roles` may check."""
+    """反馈: the department has handed in its result, which the `next_roles` may check.
+
+    A `written` answer has no check, and these roles make the return visit.
+    """
 
     type: ClassVar[str] = "intake.case.answered.v1"
     department: str
@@ -684,6 +696,7 @@ ALL = (
     CaseSettled,
     CaseClassified,
     CaseCategoryCorrected,
+    CaseHandlingChanged,
     CaseStarted,
     CaseStopped,
     CaseSuspended,

@@ -59,6 +59,7 @@ class Step(StrEnum):
     CORRECT_RESULT = "correct_result", "更正答复", "Correct the result"
     REMOVE_EVIDENCE = "remove_evidence", "删除照片", "Remove a photo"
     CORRECT_CATEGORY = "correct_category", "更正类别", "Correct the category"
+    CHANGE_HANDLING = "change_handling", "更改办理方式", "Change how it is handled"
     UNMERGE = "unmerge", "撤销并案", "Undo the merge"
     RESTORE = "restore", "恢复受理", "Restore"
     MERGE = "merge", "并案", "Merge"

@@ -120,6 +120,20 @@ class LocalStaffChanged(msgspec.Struct, frozen=True, kw_only=True):
     sealed_names: str
 
 
+class VacanciesChanged(msgspec.Struct, frozen=True, kw_only=True):
+    """All posts that nobody holds now. A case's place has none of the posts of the levels below it.
+
+    The `grids` have no worker, and the `windows` no clerk. The `units` are the departments and places in
+    which no account handles orders. `roles` are the vacant ones of the guidance centre.
+    """
+
+    type: ClassVar[str] = "registry.vacancies.changed.v1"
+    grids: tuple[str, ...] = ()
+    windows: tuple[str, ...] = ()
+    units: tuple[str, ...] = ()
+    roles: tuple[Role, ...] = ()
+
+
 class AccountSignedOut(msgspec.Struct, frozen=True, kw_only=True):
     """All sessions of a resident's account have ended."""
 
@@ -567,6 +581,7 @@ ALL = (
     CategoryDefined,
     AccountOpened,
     LocalStaffChanged,
+    VacanciesChanged,
     AccountSignedOut,
     PersonDeleted,
     PersonChanged,

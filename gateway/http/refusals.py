@@ -61,7 +61,7 @@ class UnsupportedMediaType(Refusal):
 
 
 class MediaTypeRefused(Refusal):
-    """The file is not a supported photo, video or PDF."""
+    """The file is not a supported photo, video or document."""
 
     code: ClassVar[str] = "media_type_refused"
 

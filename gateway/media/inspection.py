@@ -1,6 +1,7 @@
 """Detects the type of a file by its content. Names and declared types are ignored."""
 
 import re
+import zipfile
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
@@ -42,10 +43,15 @@ PNG = FileType(MediaKind.PHOTO, "image/png")
 _WEBP = FileType(MediaKind.PHOTO, "image/webp")
 HEIC = FileType(MediaKind.PHOTO, "image/heic")
 _PDF = FileType(MediaKind.DOCUMENT, "application/pdf")
+DOCX = FileType(MediaKind.DOCUMENT, "application/vnd.openxmlformats-officedocument.wordprocessingml.document")
+# WPS writes its `.wps` files in this format too.
+DOC = FileType(MediaKind.DOCUMENT, "application/msword")
 _MP4 = FileType(MediaKind.VIDEO, "video/mp4")
 _WEBM = FileType(MediaKind.VIDEO, "video/webm")
 
 _SIGNATURES = ((b"\xff\xd8\xff", JPEG), (b"\x89PNG\r\n\x1a\n", PNG), (b"%PDF-", _PDF))
+# Many formats share these containers, so only the whole file tells whether it is a Word document.
+_CONTAINERS = {b"PK\x03\x04": DOCX, b"\xd0\xcf\x11\xe0": DOC}
 # A recording can also be in a video's container, which its first bytes do not tell.
 _SOUNDS = {
     "audio/mp4": re.compile(rb".{4}ftypM4A ", re.DOTALL),
@@ -112,14 +118,30 @@ class Inspector:
     def inspect(self, file: Path, *, size_bytes: int) -> FileType:
         """Detect a file's type from its first `HEAD_BYTES`, and check its final size.
 
+        What begins like a Word document is refused only once it is whole.
+
         Raises: MediaTypeRefused, PayloadTooLarge.
         """
         with file.open("rb") as opened:
-            file_type = self.identify(opened.read(HEAD_BYTES))
+            head = opened.read(HEAD_BYTES)
+        word = _CONTAINERS.get(head[:4])
+        file_type = word or self.identify(head)
         limit = MAX_BYTES[file_type.kind]
         if size_bytes > limit:
             raise PayloadTooLarge(f"at most {limit // MIB} MB", limit_bytes=limit)
+        if word and file.stat().st_size >= size_bytes and not self._is_word(file, word):
+            raise MediaTypeRefused(kind=detect_kind(head))
         return file_type
+
+    def _is_word(self, file: Path, supposed: FileType) -> bool:
+        if supposed == DOC:
+            return self._detect_mime is not None and self._detect_mime(file.read_bytes()) == DOC.mime
+        try:
+            with zipfile.ZipFile(file) as archive:
+                names = archive.namelist()
+        except zipfile.BadZipFile, NotImplementedError, ValueError:
+            return False
+        return "word/document.xml" in names and "word/vbaProject.bin" not in names
 
     def identify(self, head: bytes) -> FileType:
         """Return the type by the first bytes of a file. Raises: MediaTypeRefused."""

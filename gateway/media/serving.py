@@ -7,12 +7,16 @@ from flask import Response, request, send_file
 from werkzeug.exceptions import RequestedRangeNotSatisfiable
 
 from chassis.refusal import NotFound
+from contracts.vocabulary import MediaKind
+from gateway.media.inspection import DOC, DOCX
 from gateway.media.storage import Storage
 from gateway.media.upload import Upload
 
 _EXTENSIONS = {
     "image/jpeg": "jpg",
     "application/pdf": "pdf",
+    DOCX.mime: "docx",
+    DOC.mime: "doc",
     "video/mp4": "mp4",
     "video/3gpp": "3gp",
     "video/webm": "webm",
@@ -42,7 +46,7 @@ def send(
     response = send_file(
         file,
         mimetype=mime,
-        as_attachment=mime == "application/pdf",
+        as_attachment=upload.kind == MediaKind.DOCUMENT,
         download_name=f"{upload.media_id}.{_EXTENSIONS.get(mime, 'bin')}",
         etag=False,
         conditional=False,

@@ -53,14 +53,14 @@ FILE_PROBLEMS = ("media_type_refused", "video_too_long", "resolution_too_high", 
     headers=("Location",),
 )
 def upload(form: dict[str, Any]) -> Response:
-    """Upload a photo (JPEG, HEIC, PNG, WebP; 30 MB), a PDF (20 MB), a video or a recording as `file`.
+    """Upload a photo (JPEG, HEIC, PNG, WebP; 30 MB), PDF or Word (20 MB), a video or a recording as `file`.
 
     A video is MP4, 3GP or WebM with at most 100 MB, two minutes and 4096 pixels on the longer side; one
     audio stream is kept. A recording is M4A, MP3, AAC, WAV, Ogg, AMR, FLAC or WebM with at most 60 MB and
     five minutes, and is served as AAC.
 
     Photos are reduced to 1600 pixels on the longer side; long screenshots keep 800 on the shorter one. All
-    but a PDF is served without metadata, and videos have a poster. `sha256` is that of the served file.
+    but a document is served without metadata, and videos have a poster. `sha256` is that of the served file.
     """
     file = get_only_file(request)
     owner = principal().subject

@@ -37,7 +37,8 @@ LEFT JOIN work_order_result r ON r.id = CASE t.step
 WHERE t.order_id = ANY(:ids) AND NOT t.late AND (
     t.step IN (
         'ask_extension', 'deny_extension', 'ask_suspension', 'deny_suspension',
-        'complete_part', 'excuse_part', 'complete', 'report_progress', 'supervise', 'end_supervision'
+        'complete_part', 'excuse_part', 'complete', 'report_progress', 'supervise', 'end_supervision',
+        'answer_for_unit'
     )
     OR t.step = 'redirect' AND coalesce(t.detail ->> 'to', t.detail ->> 'text') IS NOT NULL
 )

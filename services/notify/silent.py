@@ -17,6 +17,7 @@ SILENT: dict[type[Payload], str] = {
     registry.DepartmentDefined: _DATA,
     registry.CategoryDefined: _DATA,
     registry.AccountOpened: _DATA,
+    registry.VacanciesChanged: _DATA,
     registry.LocalStaffChanged: "only intake can read it",
     registry.AccountSignedOut: "the phone may be somebody else's; its open pages say what has happened",
     registry.CalendarPublished: _DATA,

@@ -53,7 +53,9 @@ CODES = {
     "taker",
     "template",
     "unit",
+    "units",
     "waits_for",
+    "windows",
     "without_representatives",
 }
 HASHES = {"result_sha256", "root", "seal", "sha256", "statement_sha256", "version"}

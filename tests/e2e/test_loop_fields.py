@@ -26,6 +26,7 @@ OTHER_OPERATIONS = {
     # Typed in `web/tests/proceedingForms.test.ts`.
     *("accept_petition", "name_petition_leader", "link_petition", "request_petition_review"),
     "answer_help_request",  # typed and read in `journeys/test_water_cut.py`
+    *("change_handling", "answer_for_unit"),  # read in `tests/integration/loop/test_written_answers.py`
     "state_danger",  # answered in `web/tests/dangers.test.ts`
     "rule_on_result_time",  # typed in `web/tests/doubtfulResult.test.ts`
 }
@@ -35,6 +36,7 @@ OTHER_FIELDS |= {"planned", "public_reason"}  # typed in `web/tests/casePage.tes
 OTHER_FIELDS |= {"needs_help"}  # ticked and found in `journeys/test_water_cut.py`
 OTHER_FIELDS |= {"still_affected"}  # chosen and found in `journeys/test_water_cut.py`
 OTHER_FIELDS |= {"heard"}  # accepted and corrected in `web/tests/transcripts.test.ts`
+OTHER_FIELDS |= {"written"}  # chosen in `web/tests/handling.test.ts`
 OTHER_FIELDS |= {"incident"}  # set by a button; nobody types it
 OTHER_FIELDS |= {"elsewhere"}  # it only keeps the home from standing in for a place
 OTHER_FIELDS |= {"separate"}  # people say in their words what is different

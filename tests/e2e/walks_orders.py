@@ -1,9 +1,11 @@
 """Walks of work orders: returning, recalling, extending, suspending, parts; by hand and on the bus."""
 
+from functools import partial
+
 from qiaotou_department import steps
 
-from tests.e2e.district import WORKER
-from tests.e2e.walking import DISPATCHER, REASON, WORDS, Trail, phone, walks
+from tests.e2e.district import WORKER, eventually
+from tests.e2e.walking import DISPATCHER, REASON, WORDS, Row, Trail, phone, walks
 
 LEGAL_BASIS = "部门职责清单第三条"
 
@@ -194,3 +196,95 @@ def merged_while_the_news_was_on_its_way(trail: Trail) -> None:
         stood = [trail.order(order_id) for order_id in orders]
     for before in stood:
         trail.came_to(before, f"{before['state']} fact case.merged recalled")
+
+
+def _change_handling(trail: Trail, case_id: str, *, written: bool) -> None:
+    trail.take(DISPATCHER, case_id, "handling", {"written": written, "reason": REASON})
+
+
+@walks(
+    cases="""
+        classified command change_handling classified
+        in_progress command change_handling in_progress
+        suspended command change_handling suspended
+        in_progress fact work_order.completed checked
+        checked command change_handling answered
+        answered command change_handling checked
+    """,
+    orders="""
+        offered fact case.handling_changed offered
+        signed fact case.handling_changed signed
+        suspended fact case.handling_changed suspended
+    """,
+)
+def answered_in_writing(trail: Trail) -> None:
+    case_id = trail.report()
+    order_id = trail.offered(case_id, "case.classified")
+
+    def change(state: str, *, written: bool) -> None:
+        row = f"{state} fact case.handling_changed {state}"
+        trail.moved(order_id, row, lambda: _change_handling(trail, case_id, written=written))
+
+    change("offered", written=True)
+    trail.signed(case_id)
+    change("signed", written=False)
+    review = {"review_on": trail.day(5).isoformat()}
+    trail.by_hand(
+        order_id, "signed command ask_suspension signed", "suspension", review | {"reason": "season"}
+    )
+    trail.decide(order_id, "signed command grant_suspension suspended", "suspension/grant", review)
+    trail.case_when(case_id, "suspended")
+    change("suspended", written=True)
+    trail.decide(order_id, "suspended command resume signed", "resumption")
+    trail.by_hand(order_id, "signed command complete completed", "completion", _written_result(trail))
+    trail.case_when(case_id, "checked")
+    _change_handling(trail, case_id, written=False)
+    _change_handling(trail, case_id, written=True)
+
+
+@walks(
+    cases="""
+        in_progress fact work_order.completed closed
+        answered command change_handling closed
+    """
+)
+def answered_in_writing_to_nobody(trail: Trail) -> None:
+    before, after = (
+        trail.report("hotline", channel="hotline", anonymous=True, category=None, separate=True)
+        for _ in range(2)
+    )
+    trail.take(DISPATCHER, before, "classification", {"category": "0202", "written": True})
+    trail.by_hand(
+        trail.signed(before), "signed command complete completed", "completion", _written_result(trail)
+    )
+    trail.case_when(before, "closed")
+    trail.take(DISPATCHER, after, "classification", {"category": "0202"})
+    trail.answered(after)
+    _change_handling(trail, after, written=True)
+
+
+@walks(
+    orders="""
+        offered command answer_for_unit offered
+        signed command answer_for_unit signed
+    """
+)
+def answered_for_a_unit(trail: Trail) -> None:
+    for state in ("offered", "signed"):
+        case_id = trail.report(category=None)
+        trail.take(
+            DISPATCHER, case_id, "classification", {"category": "0202", "lead": "COM", "written": True}
+        )
+        order_id = trail.offered(case_id, "case.classified")
+        if state == "signed":
+            clerk = trail.person(f"clerk-{trail.case(case_id)['community']}")
+            assert clerk.post(f"/department/orders/{order_id}/signature", {}).ok
+        # No community's staff work for an unknown place.
+        trail.take(DISPATCHER, case_id, "place", {"grid": "unknown", "reason": REASON})
+        eventually(partial(trail.order, order_id), lambda order: "answer_for_unit" in str(order["actions"]))
+        trail.decide(order_id, f"{state} command complete completed", "answer", _written_result(trail))
+        trail.orders.add(Row(state, "command", "answer_for_unit", state))
+
+
+def _written_result(trail: Trail) -> dict[str, object]:
+    return {"text": WORDS, "contact": {"at": trail.now(), "channel": "phone"}}

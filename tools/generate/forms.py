@@ -106,7 +106,7 @@ _ORDER = (
     *("title", "seats", "held_at", "venue", "registration_until", "held_on", "members", "present"),
     *("yes", "no", "abstain", "attends", "departments", "communities"),
     *("category", "lead", "co_handlers", "department", "master", "resolved", "score", "days", "review_on"),
-    *("accepted", "building"),
+    *("accepted", "written", "building"),
     *("address", "grid", "reason", "planned", "text", "question", "legal_basis", "suggested"),
     *("evidence", "point"),
 )

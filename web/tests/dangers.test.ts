@@ -63,7 +63,7 @@ test('a dismissal can be undone, a confirmation is sent at once, and neither key
   mount(page, DangerAlarm)
   const isReady = () => page.querySelector('.main:not([disabled])')
   await waitUntil(isReady)
-  await pressKeys('y', 'b', 'b', 'd')
+  await pressKeys('y', 'b', 'i', 'i', 'd')
   expect([posted(), undo(), undo()]).toEqual([[], ['gas'], []])
   await waitUntil(isReady)
   expect(page.textContent).not.toContain('已排除')

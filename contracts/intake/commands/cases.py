@@ -418,6 +418,9 @@ class ClassifyCase(CaseCommand):
     `heard` is what the report's recordings say: their transcripts as they are, or corrected. It is added to
     the report before the classification, like any text that a dispatcher adds, and the recordings then count
     as heard. Without it they stay unheard.
+
+    `written` chooses a written answer 书面答复 or work on site; without it, the category decides. It has no
+    effect on a danger, an application, a dispute, a petition or a complaint.
     """
 
     method: ClassVar[str] = "classify_case"
@@ -427,6 +430,7 @@ class ClassifyCase(CaseCommand):
     expected_version: Version | None = None
     heard: Annotated[_Words, read_by(Readers.REPORTER)] | UnsetType = UNSET
     grid: _Area | UnsetType = UNSET
+    written: bool | UnsetType = UNSET
 
 
 class PassCheck(CaseCommand):

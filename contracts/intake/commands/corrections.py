@@ -28,6 +28,19 @@ class CorrectCategory(CaseCommand):
     expected_version: Version | None = None
 
 
+class ChangeHandling(CaseCommand):
+    """更改办理方式: change a case from work on site to a written answer, or back.
+
+    A written answer needs no photo and no check. If the department has answered, the case goes on to its
+    return visit, or back to its check.
+    """
+
+    method: ClassVar[str] = "change_handling"
+    written: bool
+    reason: Annotated[_Reason, read_by(Readers.HANDLERS)]
+    expected_version: Version | None = None
+
+
 class UnmergeCase(CaseCommand):
     """撤销并案: take a report out of its main case; it waits to be classified again."""
 

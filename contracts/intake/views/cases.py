@@ -424,6 +424,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     `rescue_id` is the case in which a rescuer deals with the danger, while this one goes on as a repair.
 
     `restriction` names the procedure and any accused, and `verifier` the role that checks the result.
+    `written` marks a written answer 书面答复, which nobody checks.
     `kept_for` is present only if something that the procedure would let the community read is withheld from
     it.
 
@@ -495,6 +496,7 @@ class CaseView(CaseBase, frozen=True, kw_only=True):
     rescue_id: UUID | None = None
     restriction: Restriction = UNRESTRICTED
     verifier: str = "grid_worker"
+    written: bool | UnsetType = UNSET
     kept_for: KeptFor | UnsetType = UNSET
     shared_phone: bool | UnsetType = UNSET
     absences: tuple[CaseAbsence, ...] | UnsetType = UNSET

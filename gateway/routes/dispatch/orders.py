@@ -11,6 +11,7 @@ from gateway.auth.access import CENTRE, DISTRICT
 from gateway.routes import lists
 from gateway.routes.common import WORDS
 from gateway.routes.dispatch.listing import answer_with_orders
+from gateway.routes.dispatch.results import RESULT
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 from gateway.schemas.orders import WORKED_OUT, OrdersOfStreet
@@ -61,6 +62,13 @@ routes.command(
     public_api=True,
     problems=(*_STEP, *WORDS),
     example={"reason": "经核实属供电公司职责, 现收回另派。"},
+)
+routes.command(
+    f"{_ORDER}/answer",
+    commands.AnswerForUnit,
+    CENTRE,
+    problems=(*_STEP, *WORDS, "unknown_media", "evidence_missing", "parts_open", "person_absent", "conflict"),
+    example=RESULT,
 )
 routes.command(
     f"{_ORDER}/extension/grant",

@@ -27,6 +27,13 @@ routes.command(
     example={"category": "0202", "reason": "照片里是路灯不亮, 不是垃圾。"},
 )
 routes.command(
+    f"{CASE}/handling",
+    commands.ChangeHandling,
+    CENTRE,
+    problems=(*STEP, *WORDS, "handler_may_not_check"),
+    example={"written": True, "reason": "来信只是咨询政策, 不需要到现场。"},
+)
+routes.command(
     f"{CASE}/separation",
     commands.UnmergeCase,
     CENTRE,

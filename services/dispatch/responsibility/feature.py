@@ -6,5 +6,5 @@ from services.dispatch.responsibility import handlers, queries
 RESPONSIBILITY = Feature(
     queries=queries.QUERIES,
     events=handlers.EVENTS,
-    tables=(impersonal("department", "responsibility", "working_hours", "working_year"),),
+    tables=(impersonal("department", "responsibility", "vacancies", "working_hours", "working_year"),),
 )

@@ -19,6 +19,7 @@ from services.dispatch.responsibility.repository import (
     Responsibilities,
     delete_unsent,
 )
+from services.vacancies import MIRROR_VACANCIES
 
 
 def save_assignment(event: CategoryDefined, uow: UnitOfWork) -> None:
@@ -52,6 +53,7 @@ def save_working_hours(event: WorkingHoursDefined, uow: UnitOfWork) -> None:
 EVENTS: tuple[EventRoute, ...] = (
     on(CategoryDefined, save_assignment, loads=((Responsibilities, lambda event: event.code),)),
     on(DepartmentDefined, save_department),
+    MIRROR_VACANCIES,
     on(CalendarPublished, save_calendar),
     on(WorkingHoursDefined, save_working_hours),
 )

@@ -30,6 +30,7 @@ _ALSO_NEEDED: dict[Step, tuple[str, ...]] = {
     Step.REDIRECT: ("department",),
     Step.ASK_SUSPENSION: ("reason",),
     Step.EXCUSE_PART: ("department",),
+    Step.ANSWER_FOR_UNIT: ("text", "contact"),
 }
 
 
@@ -100,6 +101,7 @@ def _build_empty_guard_input(found: OrderDetails, by: Caller, now: datetime) -> 
         returned_by=found.returned_by,
         is_merged=found.is_merged,
         is_current=found.is_current,
+        is_unattended=found.is_unattended,
         other_parts_open=has_open_parts,
         part=get_part_state(order, by.department) if by.role is By.DEPARTMENT else of_centre,
     )

@@ -18,6 +18,7 @@ from contracts.department import (
     Part,
 )
 from contracts.dispatch.events import WorkOrderEvent
+from contracts.procedures import CENTRE
 from contracts.registry.events import UNKNOWN_PLACE
 from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import DeadlineReason, get_district_code
@@ -67,6 +68,8 @@ def build_guard_input(order: WorkOrder, *, by: Caller, now: datetime, **more: An
         designated=order.designated,
         requested=None if order.request is None else order.request.kind,
         extension_asked=order.extension_asked,
+        written=order.written,
+        accuses_centre=order.restriction.accused_role in CENTRE,
         **more,
     )
 
@@ -165,6 +168,7 @@ def offer_message(order: WorkOrder, department: str) -> ToDepartment:
         again=order.again,
         state=order.state.value,
         city_due_at=order.city_due_at or UNSET,
+        written=order.written or UNSET,
     )
     return ToDepartment(department, message)
 
@@ -182,6 +186,7 @@ def build_change_messages(order: WorkOrder, change: Change, *departments: str) -
                 state=order.state.value,
                 due_at=get_due_time(order, department),
                 review_on=order.review_on,
+                written=order.written or UNSET,
             ),
         )
         for department in departments

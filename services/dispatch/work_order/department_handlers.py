@@ -31,7 +31,7 @@ from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.persistence import load_for_step, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders, Results, Statements
 from services.dispatch.work_order.result import NamedStatement
-from services.dispatch.work_order.work_order import require_party
+from services.dispatch.work_order.work_order import WorkOrder, require_party
 from services.refusals import OwnAnswer
 
 
@@ -110,10 +110,7 @@ def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
 def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
     """办结反馈: complete an order with its result."""
     order, move = load_for_step(command, Step.COMPLETE, uow)
-    if order.is_running and order.restriction.recuses(order.lead):
-        raise OwnAnswer
-    if command.concluded is not True and order.is_running:
-        absences.check_plain_completion(order, uow)
+    check_lead_may_complete(order, uow, concluded=command.concluded is True)
     outcome = handling.complete(
         order,
         uow.store(Results).get(command.result_id),
@@ -123,7 +120,15 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
         done_at=command.done_at,
         concluded=command.concluded is True,
     )
-    return save_outcome(_add_workers(outcome, uow), uow, move)
+    return save_outcome(add_workers(outcome, uow), uow, move)
+
+
+def check_lead_may_complete(order: WorkOrder, uow: UnitOfWork, *, concluded: bool = False) -> None:
+    """Check what the order's table does not know of its case. Raises: OwnAnswer, PersonAbsent."""
+    if order.is_running and order.restriction.recuses(order.lead):
+        raise OwnAnswer
+    if order.is_running and not concluded:
+        absences.check_plain_completion(order, uow)
 
 
 def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
@@ -164,7 +169,7 @@ def is_department(code: str | None, uow: UnitOfWork) -> bool:
     return found is not None and not found.removed
 
 
-def _add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
+def add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
     """Add the accounts that worked on an order to its completion event.
 
     Intake uses this list to keep those accounts from checking their own result.

@@ -1,13 +1,17 @@
 """Handlers for the commands of dispatchers at the guidance centre."""
 
+from uuid import uuid5
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.refusal import Invalid
 from contracts.dispatch.commands import (
+    AnswerForUnit,
     DenyExtension,
     DenySuspension,
     ExcusePart,
     GrantExtension,
     GrantSuspension,
+    HandInResult,
     RecallOrder,
     RedirectOrder,
     ResumeOrder,
@@ -15,16 +19,24 @@ from contracts.dispatch.commands import (
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.repository import Departments
-from services.dispatch.work_order import handling, offering, requests
-from services.dispatch.work_order.department_handlers import is_department
+from services.dispatch.work_order import handling, offering, requests, result
+from services.dispatch.work_order.callers import Caller
+from services.dispatch.work_order.decision import check_step
+from services.dispatch.work_order.department_handlers import (
+    add_workers,
+    check_lead_may_complete,
+    is_department,
+)
 from services.dispatch.work_order.errors import UnknownOrder
-from services.dispatch.work_order.lifecycle import Step
+from services.dispatch.work_order.lifecycle import By, State, Step
 from services.dispatch.work_order.persistence import (
+    add_timeline_entry,
     load_for_step,
     save_outcome,
     save_redirect,
 )
-from services.dispatch.work_order.repository import Cases, Orders
+from services.dispatch.work_order.repository import Cases, Orders, Results
+from services.dispatch.work_order.unattended import has_unattended_lead
 from services.refusals import DepartmentAccused, OwnAnswer
 
 
@@ -113,3 +125,36 @@ def excuse_part(command: ExcusePart, uow: UnitOfWork) -> OrderReceipt:
         order, department=command.department, reason=command.reason.strip(), by=move.by, now=uow.now
     )
     return save_outcome(outcome, uow, move)
+
+
+def answer_for_unit(command: AnswerForUnit, uow: UnitOfWork) -> OrderReceipt:
+    """代录答复: sign for an order and complete it in its lead's name. The dispatcher counts as a worker."""
+    order, move = load_for_step(command, Step.ANSWER_FOR_UNIT, uow)
+    told = HandInResult(
+        command_id=command.command_id,
+        result_id=uuid5(command.command_id, "result"),
+        order_id=order.id,
+        text=command.text,
+        contact=command.contact,
+        evidence=command.evidence,
+    )
+    answer = result.hand_in(told, department=order.lead, by=uow.principal.account, now=uow.now)
+    check_step(
+        order,
+        Step.ANSWER_FOR_UNIT,
+        by=move.by,
+        now=uow.now,
+        is_unattended=has_unattended_lead(order, uow),
+        other_parts_open=order.has_open_co_handlers,
+        result=answer,
+    )
+    check_lead_may_complete(order, uow)
+    uow.store(Results).put(answer.id, answer)
+    add_timeline_entry(order, uow, move)
+    lead = Caller(By.DEPARTMENT, order.lead)
+    if order.state is State.OFFERED:
+        signed = handling.sign(order, by=lead, now=uow.now)
+        save_outcome(signed, uow, move._replace(step=Step.SIGN))
+        order = signed.order
+    completed = handling.complete(order, answer, result_sha256=answer.sha256, by=lead, now=uow.now)
+    return save_outcome(add_workers(completed, uow), uow, move._replace(step=Step.COMPLETE))

@@ -5,6 +5,7 @@ from uuid import UUID
 
 import msgspec
 
+from chassis.refusal import Conflict
 from contracts.dispatch.commands import StatementKind
 from contracts.states import PartState
 from contracts.vocabulary import Kind, MediaKind, Urgency
@@ -61,6 +62,9 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     result: Result | None = None
     result_sha256: str = ""
     concluded: bool = False
+    written: bool = False
+    is_unattended: bool = False
+    accuses_centre: bool = False
     statement: Statement | None = None
     statement_kind: StatementKind | None = None
     statement_id: UUID | None = None
@@ -94,6 +98,18 @@ def require_no_open_part(facts: GuardInput) -> None:
     """Every co-handler has done its part or has been excused. Raises: PartsOpen."""
     if facts.other_parts_open:
         raise errors.PartsOpen
+
+
+def require_unattended_lead(facts: GuardInput) -> None:
+    """The lead has neither an account nor software. Raises: Conflict."""
+    if not facts.is_unattended:
+        raise Conflict("this unit can answer for itself; urge it, or recall the order")
+
+
+def require_second_person(facts: GuardInput) -> None:
+    """Neither role of the centre is accused, so that one can check the other. Raises: Conflict."""
+    if facts.accuses_centre:
+        raise Conflict("nobody else could check this answer; choose another unit, or have an account opened")
 
 
 def require_not_designated(facts: GuardInput) -> None:
@@ -229,11 +245,13 @@ def require_result(facts: GuardInput) -> None:
 
 
 def require_enough_evidence(facts: GuardInput) -> None:
-    """The result has a photo or, for a service or a dispute, a document, unless it is a conclusion.
+    """The result has a photo or, for a service or a dispute, a document.
 
-    Raises: EvidenceMissing.
+    A conclusion and a written answer need neither. Raises: EvidenceMissing.
     """
     needed = NEEDED_EVIDENCE[facts.kind]
     files = () if facts.result is None else facts.result.evidence
-    if not facts.concluded and all(piece.kind not in (needed, MediaKind.PHOTO) for piece in files):
+    if not (facts.concluded or facts.written) and all(
+        piece.kind not in (needed, MediaKind.PHOTO) for piece in files
+    ):
         raise EvidenceMissing(missing=needed.value)

@@ -22,6 +22,7 @@ class Step(StrEnum):
     CASE_REOPENED = "case.reopened"  # 重新办理
     CASE_MERGED = "case.merged"  # 并案
     CASE_CORRECTED = "case.category_corrected"  # 更正类别
+    HANDLING_CHANGED = "case.handling_changed"  # 更改办理方式
     SIGN = "sign"  # 签收
     OFFER_AGAIN = "offer_again"  # 催签
     RETURN = "return"  # 退回
@@ -37,6 +38,7 @@ class Step(StrEnum):
     COMPLETE_PART = "complete_part"  # 协办办结
     EXCUSE_PART = "excuse_part"  # 协办免办
     COMPLETE = "complete"  # 办结反馈
+    ANSWER_FOR_UNIT = "answer_for_unit"  # 代录答复
 
 
 class By(StrEnum):
@@ -94,6 +96,9 @@ TABLE: tuple[Row, ...] = (
     # 更正类别 another category with its limit; for other departments the order is recalled and redirected
     _fact(State.OFFERED, Step.CASE_CORRECTED, State.OFFERED, emits=events.WorkOrderCorrected),
     _fact(State.SIGNED, Step.CASE_CORRECTED, State.SIGNED, emits=events.WorkOrderCorrected),
+    _fact(State.OFFERED, Step.HANDLING_CHANGED, State.OFFERED),
+    _fact(State.SIGNED, Step.HANDLING_CHANGED, State.SIGNED),
+    _fact(State.SUSPENDED, Step.HANDLING_CHANGED, State.SUSPENDED),
     # 延期 extending
     _department(State.SIGNED, Step.ASK_EXTENSION, State.SIGNED,
                 guard=(guards.require_lead, guards.require_not_urgent, guards.require_first_extension,
@@ -126,6 +131,11 @@ TABLE: tuple[Row, ...] = (
                 guard=(guards.require_lead, guards.require_no_open_part),
                 evidence=(guards.require_result, guards.require_enough_evidence),
                 limit="due in the deadline ledger", emits=events.WorkOrderCompleted),
+    # 代录答复 for a lead that cannot answer itself; signing and completing follow in its name
+    *(_dispatcher(state, Step.ANSWER_FOR_UNIT, state,
+                  guard=(guards.require_unattended_lead, guards.require_second_person,
+                         guards.require_no_open_part),
+                  evidence=(guards.require_enough_evidence,)) for state in (State.OFFERED, State.SIGNED)),
 )
 # fmt: on
 

@@ -50,6 +50,7 @@ work_order = sa.Table(
     sa.Column("possible", sa.Boolean, nullable=False),
     sa.Column("place_unconfirmed", sa.Boolean, nullable=False),
     sa.Column("city_due_at", _TIME),
+    sa.Column("written", sa.Boolean, nullable=False, server_default="false"),
     sa.Index("work_order_of_case", "case_id", "cycle"),
     sa.Index("work_order_newest", "offered_at", "id"),
     # These do not depend on the state, so that signing in time changes no index.
@@ -139,6 +140,8 @@ work_order_told = sa.Table(
     sa.Column("emitted", sa.BigInteger, nullable=False),
 )
 
+# A step that a department has taken without an account.
+BY_SOFTWARE = sa.text("step IN ('sign', 'complete_part') AND NOT detail ? 'account'")
 work_order_timeline = sa.Table(
     "work_order_timeline",
     metadata,
@@ -153,6 +156,7 @@ work_order_timeline = sa.Table(
     sa.Column("late", sa.Boolean, nullable=False),
     sa.Column("detail", JSONB, nullable=False),
     sa.Index("work_order_timeline_of_order", "order_id", "position"),
+    sa.Index("work_order_timeline_by_software", "by", postgresql_where=BY_SOFTWARE),
 )
 
 # Refused messages of departments, so that a repeated message gets the same answer.

@@ -329,6 +329,7 @@ def build_order(
         restriction=of.restriction,
         procedure=of.procedure if isinstance(of, WorkOrder) else of.restriction.procedure,
         city_due_at=getattr(of, "city_due_at", None) or None,
+        written=of.written is True,
     )
 
 

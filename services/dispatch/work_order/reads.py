@@ -28,6 +28,7 @@ from services.dispatch.work_order.models import (
     work_order_statement,
 )
 from services.dispatch.work_order.party import Waiting
+from services.dispatch.work_order.unattended import is_unattended
 from services.dispatch.work_order.work_order import WorkOrder
 from services.visibility import RestrictionColumns, get_visibility, is_not_hidden_from
 
@@ -77,6 +78,7 @@ def _select_details() -> Query:
             sa.func.coalesce(_case.c.returned_by, inline("[]")).label("returned_by"),
             sa.func.coalesce(_case.c.merged, sa.false()).label("is_merged"),
             sa.func.coalesce(is_current, sa.false()).label("is_current"),
+            is_unattended(_order.c.lead, _order.c.community).label("is_unattended"),
             result.c.text.label("result_text"),
             sa.func.coalesce(result.c.evidence, inline("[]")).label("evidence"),
             asked.c.text.label("asked_text"),
@@ -208,6 +210,7 @@ class OrderDetails(NamedTuple):
     returned_by: tuple[str, ...] = ()
     is_merged: bool = False
     is_current: bool = True
+    is_unattended: bool = False
 
 
 def find_order(connection: Connection, order_id: UUID) -> OrderDetails | None:
@@ -355,4 +358,5 @@ def _to_details(row: dict[str, Any]) -> OrderDetails:
         returned_by=tuple(row["returned_by"]),
         is_merged=row["is_merged"],
         is_current=row["is_current"],
+        is_unattended=row["is_unattended"],
     )

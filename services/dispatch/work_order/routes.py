@@ -69,6 +69,7 @@ COMMANDS: tuple[CommandRoute, ...] = (
     command(commands.GrantSuspension, dispatcher_handlers.grant_suspension, loads=(_ORDER,)),
     command(commands.DenySuspension, dispatcher_handlers.deny_suspension, loads=(_ORDER,)),
     command(commands.ResumeOrder, dispatcher_handlers.resume_order, loads=(_ORDER,)),
+    command(commands.AnswerForUnit, dispatcher_handlers.answer_for_unit, loads=(_ORDER,)),
     command(commands.ExcusePart, dispatcher_handlers.excuse_part, loads=(_ORDER,)),
     command(
         commands.MakeSandboxOrder,

@@ -20,6 +20,7 @@ from services.dispatch.work_order import reads
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.models import work_order_part, work_order_timeline
 from services.dispatch.work_order.party import Waiting
+from services.dispatch.work_order.unattended import is_unattended
 from services.todos import NOW, select_todos
 
 _part, _entry = work_order_part.c, work_order_timeline.c
@@ -85,12 +86,27 @@ def _select_own(principal: Principal) -> Iterator[Query]:
         yield query if community is None else query.where(orders.c.community == community)
 
 
-def _select_requests(principal: Principal) -> Iterator[Query]:
+def _select_to_decide(principal: Principal) -> sa.Subquery:
+    """Select the orders on which the caller decides: as a dispatcher, or in place of accused ones."""
     orders = reads.select_visible(principal)
+    if principal.has(Role.DISPATCHER):
+        return orders
+    stands_in = text_at(orders.c.restriction, "accused_role") == inline(Role.DISPATCHER)
+    return sa.select(orders).where(stands_in).subquery()
+
+
+def _select_requests(principal: Principal) -> Iterator[Query]:
+    orders = _select_to_decide(principal)
     due_at = sa.select(sa.func.min(_part.runs_to)).where(_part.order_id == orders.c.id).scalar_subquery()
     asked_at = sa.cast(text_at(orders.c.request, "asked_at"), TIMESTAMP(timezone=True))
     query = _select_orders(TodoKind.APPROVAL, orders, since=asked_at, due_at=due_at)
     yield query.where(orders.c.waits == inline(Waiting.APPROVAL))
+
+
+def _select_unattended(principal: Principal) -> Iterator[Query]:
+    orders = _select_to_decide(principal)
+    query = _select_parts(TodoKind.UNATTENDED, orders)
+    yield query.where(_part.open, is_unattended(_part.department, orders.c.community))
 
 
 def _select_late(principal: Principal) -> Iterator[Query]:
@@ -110,7 +126,8 @@ def _select_late(principal: Principal) -> Iterator[Query]:
 
 TODOS = (
     SelectedTodos((TodoKind.ORDER,), (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE), _select_own),
-    SelectedTodos((TodoKind.APPROVAL,), (Role.DISPATCHER,), _select_requests),
+    SelectedTodos((TodoKind.APPROVAL,), (Role.DISPATCHER, Role.INSPECTOR), _select_requests),
+    SelectedTodos((TodoKind.UNATTENDED,), (Role.DISPATCHER, Role.INSPECTOR), _select_unattended),
     SelectedTodos(
         (TodoKind.UNSIGNED, TodoKind.OVERDUE),
         (Role.DISPATCHER, Role.INSPECTOR),

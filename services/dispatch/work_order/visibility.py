@@ -165,6 +165,7 @@ def _build_common_view(found: OrderDetails) -> OrderView:
         again=order.again,
         sandbox=order.sandbox,
         danger=order.danger,
+        written=order.written or msgspec.UNSET,
         certain=not order.possible if order.danger else msgspec.UNSET,
     )
 

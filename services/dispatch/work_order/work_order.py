@@ -31,7 +31,7 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     `emitted` counts the order's events, and `version` counts its changes. `sandbox` is true for a test order,
     which has no case; only its department gets messages about it. `procedure` is the one under which it was
     given, and `restriction` the latest that intake has sent. `city_due_at` is the deadline of the city's
-    12345 platform, which no card and no figure depends on.
+    12345 platform, which no card and no figure depends on. A `written` answer 书面答复 needs no file.
     """
 
     id: UUID
@@ -73,6 +73,7 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     restriction: Restriction
     procedure: Procedure
     city_due_at: datetime | None = None
+    written: bool = False
 
     @property
     def departments(self) -> tuple[str, ...]:

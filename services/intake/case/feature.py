@@ -43,6 +43,7 @@ CASES = Feature(
         WhenDue("archive_rested", timers.archive_all_due),
         Every("sum_up_week", workload.publish_weekly_summary, seconds=600.0),
         Every("release_merged", timers.release_merged, seconds=600.0, eager=True, exclusive=True),
+        Every("follow_vacancies", timers.follow_vacancies, seconds=15.0, eager=True, exclusive=True),
         Every("complete_waits", timers.complete_waits, seconds=86_400.0, eager=True, first_only=True),
         Every("show_open_cases", _show_open_cases, seconds=5.0, first_only=True),
     ),

@@ -3,6 +3,7 @@
 from secrets import token_bytes
 
 import msgspec
+import sqlalchemy as sa
 import structlog
 
 from chassis.context import Context
@@ -11,6 +12,7 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from chassis.refusal import Refusal
 from services.intake.case.handlers.corrections import leave_master
+from services.intake.case.lifecycle.advancing import Outcome
 from services.intake.case.lifecycle.guards import REOPENING_PERIOD
 from services.intake.case.lifecycle.time_limits import find_due_card, reassign_wait, remind, start_wait
 from services.intake.case.model.case import Case
@@ -19,6 +21,7 @@ from services.intake.case.model.states import State
 from services.intake.case.steps import archiving, restoring, triage
 from services.intake.case.store.repository import CaseStore, StoredTimelines, Timeline, WaitStore
 from services.intake.case.store.saving import is_followed, save
+from services.vacancies import load_vacancies
 
 log = structlog.get_logger()
 _BATCH_SIZE = 100
@@ -29,6 +32,10 @@ _ARCHIVABLE = (
 _WITH_OPEN_WAIT = (
     "WHERE case_id IN (SELECT case_id FROM case_wait WHERE also_for IS NULL) ORDER BY case_id FOR UPDATE"
 )
+_FOLLOWED_UP = sa.text("""
+SELECT case_id, grid, community, coalesce(interests -> 'vacant_roles', '[]') AS vacant
+FROM case_wait JOIN cases USING (case_id) WHERE case_wait.state IN ('answered', 'checked')
+""")
 _MERGED_INTO_CANCELLED = """
 WHERE master_id IS NOT NULL
 AND (SELECT master.state FROM cases AS master WHERE master.case_id = cases.master_id) = 'cancelled'
@@ -78,6 +85,26 @@ def complete_waits(database: Database) -> None:
                 waits.put(case.case_id, reassign_wait(wait, case))
             else:
                 waits.put(case.case_id, start_wait(case, calendar, known_at=uow.now))
+
+
+def follow_vacancies(database: Database) -> None:
+    """Give checks and return visits to the centre once a post is vacant, and back once it is filled."""
+    while _follow_vacancies_of_batch(database) == _BATCH_SIZE:
+        pass
+
+
+def _follow_vacancies_of_batch(database: Database) -> int:
+    with database.writing(Context.for_system()) as uow:
+        vacancies = load_vacancies(uow)
+        outdated = [
+            row.case_id
+            for row in uow.connection.execute(_FOLLOWED_UP)
+            if tuple(row.vacant) != vacancies.list_roles_at(row.grid, row.community)
+        ]
+        cases = uow.store(CaseStore).lock_unlocked(outdated[:_BATCH_SIZE])
+        for case in cases:
+            save(Outcome(case, (), ()), uow)
+        return len(cases)
 
 
 def release_merged(database: Database) -> None:

@@ -9,6 +9,7 @@ REFERENCE = Feature(
     tables=(
         kept("public_categories", why=NAMES_STAFF),
         kept("local_staff", why="it has only those in office, and registry replaces it when one leaves"),
+        impersonal("vacancies"),
         impersonal("categories", "departments", "grid_change", "places", "working_hours", "working_year"),
     ),
     matters=NoOpenMatters("It holds copies of reference data, and settings."),

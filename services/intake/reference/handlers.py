@@ -29,6 +29,7 @@ from services.intake.reference.repository import (
 )
 from services.intake.reference.values import Category, Department, Place
 from services.staff_names import SealedStaff
+from services.vacancies import MIRROR_VACANCIES
 
 
 def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
@@ -113,6 +114,7 @@ EVENTS = (
     on(ReorganisationInForce, mirror_reorganisation),
     on(CategoryDefined, mirror_category),
     on(DepartmentDefined, mirror_department),
+    MIRROR_VACANCIES,
     on(CalendarPublished, mirror_year),
     on(WorkingHoursDefined, mirror_hours),
 )

@@ -25,6 +25,7 @@ WITH_LEAD = (
     intake.CaseReminded,
     intake.CaseCityReminded,
     intake.CaseAbsenceNoted,
+    intake.CaseHandlingChanged,
 )
 WITH_CO_HANDLERS = (
     dispatch.WorkOrderOffered,
@@ -90,6 +91,14 @@ def _is_affirmed(event: NotifiedEvent) -> bool:
 
 def _is_called_off(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseDangerDismissed) and event.called_off is True
+
+
+def _is_written(event: NotifiedEvent) -> bool:
+    return isinstance(event, intake.CaseEvent) and event.written is True
+
+
+def _needs_check(event: NotifiedEvent) -> bool:
+    return not _is_written(event)
 
 
 def _is_danger(event: NotifiedEvent) -> bool:
@@ -477,10 +486,13 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseSuspended: (Rule(To.REPORTER, Template.SUSPENDED),),
     intake.CaseResumed: (Rule(To.REPORTER, Template.RESUMED),),
     intake.CaseAnswered: (
-        Rule(To.NEXT, Template.TO_CHECK),
-        Rule(To.REPORTER, Template.ANSWERED),
+        Rule(To.NEXT, Template.TO_CHECK, _needs_check),
+        Rule(To.REPORTER, Template.ANSWERED, _needs_check),
+        Rule(To.NEXT, Template.TO_VISIT, _is_written),
+        Rule(To.REPORTER, Template.ANSWERED_IN_WRITING, _is_written),
         Rule(To.SUPPORTERS, Template.SUPPORTED_ANSWERED),
     ),
+    intake.CaseHandlingChanged: (Rule(To.LEAD, Template.HANDLING_CHANGED),),
     intake.CaseChecked: (
         Rule(To.NEXT, Template.TO_VISIT),
         Rule(To.REPORTER, Template.CHECKED),

@@ -23,6 +23,7 @@ _ALL_CLEAR = (
     Template.NO_DANGER,
     Template.RESCUE_CALLED_OFF,
     Template.ANSWERED,
+    Template.ANSWERED_IN_WRITING,
     Template.TO_CHECK,
     Template.WITHDRAWN,
     Template.CLOSED,

@@ -28,6 +28,7 @@ _FOR_RESIDENTS = frozenset(
         Template.SUSPENDED,
         Template.RESUMED,
         Template.ANSWERED,
+        Template.ANSWERED_IN_WRITING,
         Template.CHECKED,
         Template.OUTCOME_ASKED,
         Template.REOPENED,

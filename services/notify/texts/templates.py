@@ -32,6 +32,7 @@ class Template(StrEnum):
     RESUMED = "case.resumed"
     ANSWERED = "case.answered"
     TO_CHECK = "case.to_check"
+    ANSWERED_IN_WRITING = "case.answered_in_writing"
     CHECKED = "case.checked"
     OUTCOME_ASKED = "case.outcome_asked"
     TO_VISIT = "case.to_visit"
@@ -99,6 +100,7 @@ class Template(StrEnum):
     PART_COMPLETED = "order.part_completed"
     PART_EXCUSED = "order.part_excused"
     ORDER_CORRECTED = "order.corrected"
+    HANDLING_CHANGED = "order.handling_changed"
     CATEGORY_CORRECTED = "case.category_corrected"
     RESTORED = "case.restored"
     BACK_IN_TRIAGE = "case.back_in_triage"
@@ -201,6 +203,10 @@ CATALOGUE: dict[Template, Text] = {
         "The department has dealt with your case {subject}; we will check the result.",
         "责任部门已处理您反映的问题{subject}，我们会核查结果。",
     ),
+    Template.ANSWERED_IN_WRITING: Text(
+        "Your case {subject} has its answer. Please read and rate it; we will also contact you.",
+        "您反映的问题{subject}已有答复。请查看并评价，工作人员也会回访。",
+    ),
     Template.TO_CHECK: Text(
         "Case {subject} has been dealt with; please check the result.",
         "案件{subject}已处置，请核查办理结果。",
@@ -214,8 +220,8 @@ CATALOGUE: dict[Template, Text] = {
         "您反映的问题{subject}已处理。您那里解决了吗？请告诉我们。",
     ),
     Template.TO_VISIT: Text(
-        "Case {subject} passed its check; please contact the reporter.",
-        "案件{subject}已通过核查，请回访上报人。",
+        "Case {subject} has its result; please contact the reporter.",
+        "案件{subject}已有结果，请回访上报人。",
     ),
     Template.REOPENED: Text("Your case {subject} has been reopened.", "您反映的问题{subject}将重新办理。"),
     Template.REOPENED_IN_GRID: Text(
@@ -309,6 +315,10 @@ CATALOGUE: dict[Template, Text] = {
         "We need more details about your case {subject}. "
         "Reply within 2 working days, or it will be cancelled.",
         "您反映的问题{subject}需要补充情况，请在2个工作日内答复，否则本次办理将结束。",
+    ),
+    Template.HANDLING_CHANGED: Text(
+        "Case {subject} is to be handled in another way; please open the order.",
+        "案件{subject}的办理方式已更改，请查看工单。",
     ),
     Template.ORDER_CORRECTED: Text(
         "The category of case {subject} was corrected; please check its time limit.",
@@ -494,7 +504,7 @@ CATALOGUE: dict[Template, Text] = {
         "Case {subject}, which you follow, has been reopened.", "您关注的案件{subject}将重新办理。"
     ),
     Template.SUPPORTED_ANSWERED: Text(
-        "Case {subject}, which you follow, is being checked.", "您关注的案件{subject}已处理，正在核查。"
+        "Case {subject}, which you follow, was dealt with.", "您关注的案件{subject}已处理。"
     ),
     Template.SUPPORTED_ENDED: Text(
         "Case {subject} has ended. Report it if it goes on.",

@@ -1,6 +1,6 @@
 """Accounts, passwords, second factors and the posts of staff."""
 
-from chassis.features import Every, Feature, erased, kept
+from chassis.features import Every, Feature, erased, impersonal, kept
 from services.registry.accounts import (
     colleagues,
     deletion,
@@ -18,6 +18,7 @@ from services.registry.accounts import (
     second_factor_queries,
     staff_handlers,
     staff_queries,
+    vacancies,
 )
 from services.registry.accounts.matters import MATTERS
 from services.registry.accounts.staffing import handlers as staffing_handlers
@@ -47,6 +48,7 @@ ACCOUNTS = Feature(
     ),
     events=election_members.EVENTS,
     timers=(
+        Every("publish_vacancies", vacancies.publish_vacancies, seconds=10.0, eager=True, exclusive=True),
         Every("forget_old_failures", queries.delete_old_failures, seconds=60.0),
         Every("follow_the_calendar", staff_handlers.publish_appointment_changes, seconds=60.0),
         Every(
@@ -57,6 +59,7 @@ ACCOUNTS = Feature(
         erased("account", "credential", "identity", "invitation", "recovery_code", "second_factor"),
         kept("account_entry", why="it is a part of the audit chain, which must not change"),
         kept("local_staff", why="it has only those in office, and follows their accounts within seconds"),
+        impersonal("vacancies"),
         kept("failed_sign_in", why="it has hashes of logins, only for as long as they limit attempts"),
     ),
     matters=MATTERS,

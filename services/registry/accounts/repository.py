@@ -15,6 +15,7 @@ from chassis.data.table_store import TableStore
 from services.registry.accounts.account import Account
 from services.registry.definitions import DefinitionStore
 from services.staff_names import SealedStaff
+from services.vacancies import Vacancies, declare_table
 
 metadata = sa.MetaData()
 
@@ -40,6 +41,8 @@ local_staff = sa.Table(
     sa.Column("sealed_names", sa.Text, nullable=False),
     sa.Column("emitted", sa.Integer, nullable=False),
 )
+
+vacancies = declare_table(metadata, sa.Column("emitted", sa.Integer, nullable=False))
 
 # Stored separately from the account itself.
 credentials = sa.Table(
@@ -95,6 +98,10 @@ class AccountStore(DefinitionStore[UUID, Account], table=accounts, lock="UPDATE"
 
 class LocalStaff(DefinitionStore[str, SealedStaff], table=local_staff, lock="UPDATE", upsert=True):
     """The names of each place's staff as they were last published."""
+
+
+class PublishedVacancies(DefinitionStore[str, Vacancies], table=vacancies, lock="UPDATE", upsert=True):
+    """The vacancies as they were last published."""
 
 
 class Credential(msgspec.Struct, frozen=True):

@@ -1,4 +1,4 @@
-"""An unfinished checklist, and service centres without a clerk, as the operator's to-dos."""
+"""An unfinished checklist, and posts that others cannot stand in for, as the operator's to-dos."""
 
 from collections.abc import Iterator
 from datetime import date, datetime
@@ -57,7 +57,15 @@ def _find_vacant_centres(connection: Connection, _principal: Principal, now: dat
             yield build_todo(TodoKind.VACANT_CENTRE, each.code, get_day_start(today), community=each.code)
 
 
+def _find_vacant_inspector(connection: Connection, _principal: Principal, now: datetime) -> Iterator[Todo]:
+    """Yield a to-do if nobody can take a case that accuses the dispatchers, or check their own work."""
+    today = to_local_day(now)
+    if not any(Role.INSPECTOR in each.as_of(today).roles for each in list_open_accounts(connection)):
+        yield build_todo(TodoKind.VACANT_INSPECTOR, Role.INSPECTOR, get_day_start(today))
+
+
 TODOS = (
     ListedTodos((TodoKind.SETUP,), (Role.OPERATOR,), _find),
     ListedTodos((TodoKind.VACANT_CENTRE,), (Role.OPERATOR,), _find_vacant_centres),
+    ListedTodos((TodoKind.VACANT_INSPECTOR,), (Role.OPERATOR,), _find_vacant_inspector),
 )

@@ -15,10 +15,11 @@ from tests.component.gateway.pictures import a_photo
 CODE = Path(gateway.media.__file__).parent
 
 
-def _office() -> bytes:
+def _office(*names: str) -> bytes:
     file = BytesIO()
     with ZipFile(file, "w") as opened:
-        opened.writestr("[Content_Types].xml", "<Types/>")
+        for name in ("[Content_Types].xml", *names):
+            opened.writestr(name, "<Types/>")
     return file.getvalue()
 
 
@@ -27,8 +28,9 @@ def _office() -> bytes:
     [
         (b"", "您选的文件是空文件", "you chose a file without content"),
         (b"GIF89a" + bytes(100), "您选的文件是GIF动图", "you chose a GIF"),
-        (b"\xd0\xcf\x11\xe0" + bytes(600), "您选的文件是Word、Excel或PPT文件", None),
-        (_office(), "您选的文件是Word、Excel或PPT文件", "you chose a Word, Excel or PowerPoint file"),
+        (b"\xd0\xcf\x11\xe0" + bytes(600), "您选的文件是Excel、PPT等办公文件", None),
+        (_office(), "您选的文件是Excel、PPT等办公文件", "you chose a spreadsheet or other office file"),
+        (_office("word/document.xml", "word/vbaProject.bin"), "您选的文件是Excel、PPT等办公文件", None),
         (b"PK\x03\x04" + bytes(100), "您选的文件是压缩包", None),
         (b"\0\0\0\x1cftypM4A " + bytes(100), "录音无法播放，请重录或另选一个", None),
         (b"\0\0\0\x1cftypavif" + bytes(100), "您选的文件是其他格式的图片", None),

@@ -112,6 +112,7 @@ REGISTRY: tuple[Payload, ...] = (
     registry.AccountOpened(
         account_id=WORKER, roles=(Role.GRID_WORKER,), community="c01", grid="c01-g03", department=None
     ),
+    registry.VacanciesChanged(grids=("c01-g03", "unknown"), windows=("unknown",), units=("MZJ", "unknown")),
     registry.LocalStaffChanged(code="c01-g03", sealed_names="AAHdR0pXn1c0b2Zt4Yq8mJ3xk5v7QeLw9sUaTgHy"),
     registry.AccountSignedOut(account_id=RESIDENT),
     registry.PersonDeleted(person_id=RESIDENT),
@@ -184,6 +185,7 @@ INTAKE: tuple[Payload, ...] = (
     intake.CaseSupported(**_CASE, supporter_id=RESIDENT),
     intake.CaseFollowingChanged(**_CASE, account_id=RESIDENT, follows=True),
     intake.CaseUrged(**_CASE, role="reporter", first_today=True, lead="CGJ"),
+    intake.CaseHandlingChanged(**_CASE, lead="CGJ", written=True),
     intake.CaseResultTimeRuled(**_CASE, order_id=ORDER, answered_at=AT),
     intake.CasePictureChanged(**_CASE, released=True),
     intake.CaseConfidentialityChanged(**_CASE, lead="CGJ"),

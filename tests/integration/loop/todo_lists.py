@@ -5,7 +5,9 @@ from datetime import timedelta
 
 import sqlalchemy as sa
 
-from services.registry.demo import CLERK, COMMITTEE, OPERATOR, WORKER
+from services.intake.case.timers import follow_vacancies
+from services.registry.accounts.vacancies import publish_vacancies
+from services.registry.demo import CLERK, COMMITTEE, OPERATOR, WORKER, derive_account_id
 from tests.integration.loop.test_stopped_writes import DISPATCHER, OFFICER
 
 INSPECTOR, HOTLINE, ARCHIVIST, CITY_OFFICER = "inspector", "hotline", "archivist", "officer-cgj"
@@ -53,3 +55,16 @@ def later(desk, **period):
         yield
     finally:
         set_ahead(timedelta(0))
+
+
+def keep_only(desk, logins):
+    """Close every staff account but these, or open all again for None, and let the services learn of it."""
+    ids = None if logins is None else [derive_account_id(each) for each in logins]
+    statement = """
+        UPDATE account SET closed_at = CASE WHEN account_id <> ALL(CAST(:ids AS uuid[])) THEN now() END
+        WHERE roles <> '["resident"]'
+    """
+    change(desk, "registry", statement, ids=ids)
+    publish_vacancies(desk.cell.databases["registry"])
+    desk.cell.deliver()
+    follow_vacancies(desk.cell.databases["intake"])

@@ -91,6 +91,8 @@ CORRECTED_BY: dict[str, tuple[str, ...] | str] = {
     "restore": ("refuse", "withdraw"),
     "classify": ("correct_category",),
     "correct_category": ("correct_category",),
+    "change_handling": ("change_handling", "reopen"),
+    "answer_for_unit": "It completes the order, whose check or return visit can send the case back.",
     "correct_place": ("correct_place",),
     "confirm_danger": ("dismiss_danger",),
     "dismiss_danger": ("confirm_danger",),

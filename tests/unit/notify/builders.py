@@ -69,6 +69,7 @@ _MORE: dict[type[Any], dict[str, Any]] = {
     intake.CaseSupported: {"supporter_id": SUPPORTER},
     intake.CaseFollowingChanged: {"account_id": SUPPORTER, "follows": True},
     intake.CaseUrged: {"role": "reporter", "first_today": True, "lead": "CGJ"},
+    intake.CaseHandlingChanged: {"lead": "CGJ"},
     intake.CaseResultTimeRuled: {"order_id": UUID(int=7), "answered_at": AT},
     intake.CasePictureChanged: {"released": True},
     intake.CaseConfidentialityChanged: {"restriction": CONFIDENTIAL},

@@ -68,6 +68,7 @@ const facts = computed(() => {
       ? { name: t.place, lines: [address, grid, note], link: address ? props.placeLink : undefined }
       : { name: words.where, lines: [[grid, address, note].filter(Boolean).join(' ')] },
     { name: words.category, lines: [subject.category && names.category(subject.category, at)] },
+    { name: t.handling, lines: subject.written ? [t.written, props.isWorkOpen && t.writtenHow] : [] },
     { name: t.lead, lines: [view?.lead && names.department(view.lead, view.updated_at)] },
     isInRail
       ? { name: t.source, lines: source }
@@ -97,7 +98,11 @@ const facts = computed(() => {
         </dd>
       </div>
     </dl>
-    <p v-if="isWorkOpen && hasPlace && view && !view.address && !view.decision && !isWatchAlarm(view)">
+    <p
+      v-if="
+        isWorkOpen && !subject.written && hasPlace && view && !view.address && !view.decision && !isWatchAlarm(view)
+      "
+    >
       <template v-if="view.withheld_parts?.place">{{ t.placeWithheld }}</template>
       <template v-else>{{ view.answer || view.additions?.length ? t.placeMayBeAdded : t.noAddress }}</template>
       {{ view.anonymous || view.confidential ? t.askTheCentre : t.askTheReporter }}

@@ -38,6 +38,7 @@ const choiceLabel = (field: string, value: string): string => valueWords.values[
 /** Formatters for the other details, in display order. Unlisted details are not shown. */
 const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Names) => string> = {
   automatic: () => t.facts.automatic,
+  written: value => (value === 'true' ? t.written : t.onSite),
   from_category: (code, { at }, names) => t.facts.fromCategory(names.category(code, at)),
   category: (code, { at }, names) => names.category(code, at),
   lead: (code, { at }, names) => t.facts.lead(names.department(code, at)),

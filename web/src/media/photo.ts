@@ -23,14 +23,14 @@ const ORIENTATION_TAG = 0x0112
 const UPRIGHT = 1
 
 /** Prepare a file for upload, or return why the server would refuse it. */
-export async function prepareUpload(file: File, takesPdf = false): Promise<MediaFile | string> {
+export async function prepareUpload(file: File, takesDocuments = false): Promise<MediaFile | string> {
   filesInProgress.value++
   try {
     const media = await (file.type.startsWith('video/') ? prepareVideo(file) : preparePhoto(file))
     if (media.preview) return media
     // If the check cannot be fetched, the file is kept, and the server decides.
     const check = await import('./wrongFile/wrongFile').catch(() => null)
-    return (await check?.checkFileType(file, takesPdf)) || media
+    return (await check?.checkFileType(file, takesDocuments)) || media
   } finally {
     filesInProgress.value--
   }

@@ -17,6 +17,7 @@ import { hasDesk } from '../router/router'
 import { hasRole } from '../session/session'
 import { IS_DISPUTED } from './disputed'
 import LeadChange from './LeadChange.vue'
+import { stepLabel } from './offered'
 import { usePrivacyWarning } from './privacyWarning'
 import {
   buildPath,
@@ -29,6 +30,7 @@ import {
   keepsDepartments,
   findIncompleteTask,
   requiredGroups,
+  turnsWritten,
   type StepValues,
   type StepSubject,
 } from './schema'
@@ -55,13 +57,17 @@ const isPassCheck = props.step === 'pass_check'
 const maySpeak = ['add_text', 'answer_question'].includes(props.step) && hasRole('resident')
 const isDisputed = inject(IS_DISPUTED, ref(false))
 const own = computed(() => stepWordsOf(props.view))
-const title = computed(() => own.value?.actions[props.step] ?? t.steps[props.step])
+const title = computed(() => stepLabel(props.view, props.step))
 const outcome = computed(() =>
   departmentsStay ? t.departmentsStay : (own.value?.outcomes[props.step] ?? t.outcomes[props.step]),
 )
 /** In a procedure with its own words, a rating is about the service, so nobody is asked whether it is solved. */
 const ratesService = !!own.value && ['record_satisfied', 'correct_rating'].includes(props.step)
-const fixed = { ...(ratesService && { resolved: true }), ...props.view.fixed }
+const fixed = {
+  ...(ratesService && { resolved: true }),
+  ...(props.step === 'change_handling' && { written: turnsWritten(props.view) }),
+  ...props.view.fixed,
+}
 
 /** An incident has no reporter to contact; its households get a message when it ends. */
 const skipsContact =

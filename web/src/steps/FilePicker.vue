@@ -6,7 +6,7 @@ import ErrorMessage from '../ui/ErrorMessage.vue'
 import { words } from '../words/words'
 import { t } from './words'
 
-/** A file picker and drop zone for photos, videos and PDFs. */
+/** A file picker and drop zone for photos, videos and documents. */
 defineProps<{ id: string }>()
 const attachments = defineModel<MediaFile[]>({ required: true })
 
@@ -34,8 +34,8 @@ async function prepareFiles(picked: File[]) {
         errors.value.push(words.tooManyFiles(MAX_FILES, picked.length - index))
         break
       }
-      const takesPdf = true
-      const attachment = await prepareUpload(file, takesPdf)
+      const takesDocuments = true
+      const attachment = await prepareUpload(file, takesDocuments)
       if (typeof attachment === 'string') errors.value.push(attachment)
       else attachments.value = [...attachments.value, attachment]
       await nextTick()
@@ -56,8 +56,10 @@ function onDrop(event: DragEvent) {
   void queueFiles(event.dataTransfer?.files)
 }
 
-const describeFile = ({ type, size }: MediaFile): string =>
-  `${type.split('/').pop()!.toUpperCase()} · ${Math.ceil(size / KB)} KB`
+/** A browser knows no type for a file of WPS. */
+const formatName = (type: string): string =>
+  /word|wps|works|octet|^$/.test(type) ? 'Word' : type.split('/').pop()!.toUpperCase()
+const describeFile = ({ type, size }: MediaFile): string => `${formatName(type)} · ${Math.ceil(size / KB)} KB`
 </script>
 
 <template>
@@ -89,7 +91,7 @@ const describeFile = ({ type, size }: MediaFile): string =>
         :id="id"
         class="unseen"
         type="file"
-        accept="image/*,video/*,application/pdf"
+        accept="image/*,video/*,application/pdf,.docx,.doc,.wps"
         multiple
         :disabled="isPreparing"
         @change="onChange"

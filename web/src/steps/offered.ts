@@ -1,5 +1,5 @@
 import { stepWordsOf } from '../district/procedures/steps/words'
-import { findFormSchema, type StepSubject } from './schema'
+import { findFormSchema, turnsWritten, type StepSubject } from './schema'
 import { t } from './words'
 
 /** These steps are offered beside each picture instead. */
@@ -7,6 +7,7 @@ const PICTURE_STEPS = ['remove_evidence', 'release_picture', 'withdraw_picture']
 /** These move into a menu when there would be too many buttons. */
 export const RARE_STEPS = [
   'add_evidence',
+  'change_handling',
   'correct_category',
   'correct_place',
   'lift_confidentiality',
@@ -23,5 +24,7 @@ export const RARE_STEPS = [
 export const offeredSteps = ({ actions = [] }: StepSubject): string[] =>
   actions.map(({ step }) => step).filter(step => findFormSchema(step) && !PICTURE_STEPS.includes(step))
 
-export const stepLabel = (view: StepSubject, step: string): string | undefined =>
-  stepWordsOf(view)?.actions[step] ?? t.steps[step]
+export const stepLabel = (view: StepSubject, step: string): string | undefined => {
+  if (step === 'change_handling') return turnsWritten(view) ? t.toWritten : t.toOnSite
+  return stepWordsOf(view)?.actions[step] ?? t.steps[step]
+}

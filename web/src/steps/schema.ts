@@ -67,6 +67,7 @@ type ViewFields = Pick<
   | 'household'
   | 'category'
   | 'restriction'
+  | 'written'
 > &
   Pick<OrderView, 'order_id' | 'department' | 'parts' | 'cycle'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &
@@ -109,6 +110,9 @@ export type StepValues = Record<string, FieldValue>
 /** Return whether a category is being corrected after the department has answered: the departments then stay. */
 export const keepsDepartments = (step: string, { state = '' }: StepSubject): boolean =>
   step === 'correct_category' && ['answered', 'checked', 'awaiting_conference'].includes(state)
+
+/** Return whether a change of handling leads to a written answer. A result that awaits its check is not one yet. */
+export const turnsWritten = ({ written, state }: StepSubject): boolean => !written || state === 'answered'
 
 export const findFormSchema = (step: string): FormSchema | undefined => (forms as Record<string, FormSchema>)[step]
 
@@ -165,6 +169,7 @@ const PRIMARY_STEPS = [
   'sign',
   'complete',
   'complete_part',
+  'answer_for_unit',
   'redirect',
   'grant_extension',
   'grant_suspension',

@@ -32,6 +32,7 @@ class Offer:
     the department's part. `provisional` is true if the due time falls in a year without a published calendar.
     A `designated` order 指定主办 cannot be returned. `again` is the number of earlier offers. After a
     reconcile, `state` may differ from `offered`. `city_due_at` is the deadline of the city's 12345 platform.
+    A `written` answer 书面答复 needs no file.
     """
 
     order_id: UUID
@@ -52,6 +53,7 @@ class Offer:
     again: int = 0
     state: str = "offered"
     city_due_at: datetime | None = None
+    written: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -60,6 +62,7 @@ class Change:
 
     `state` and `due_at` are the order's current ones; `review_on` is the last day of a suspension.
     `urged`, `supervised` and `supervision_ended` change nothing; `due_on` is the date of a supervision.
+    With `corrected`, `written` says whether the order is now answered in writing.
     """
 
     order_id: UUID
@@ -70,6 +73,7 @@ class Change:
     due_at: datetime | None = None
     review_on: date | None = None
     due_on: date | None = None
+    written: bool = False
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -168,6 +172,7 @@ def _parse_offer(data: Mapping[str, Any], event: Mapping[str, Any]) -> Offer:
         again=int(data.get("again", 0)),
         state=data.get("state", "offered"),
         city_due_at=_optional_datetime(data.get("city_due_at")),
+        written=bool(data.get("written", False)),
     )
 
 
@@ -181,6 +186,7 @@ def _parse_change(data: Mapping[str, Any], _: Mapping[str, Any]) -> Change:
         state=data["state"],
         due_at=_optional_datetime(data.get("due_at")),
         review_on=None if review_on is None else date.fromisoformat(review_on),
+        written=bool(data.get("written", False)),
     )
 
 

@@ -13,6 +13,7 @@ from contracts.intake.events import (
     CaseDangerDismissed,
     CaseDangerStated,
     CaseEvent,
+    CaseHandlingChanged,
     CaseTextAdded,
 )
 from services.dispatch.deadline.clock import get_clock
@@ -66,6 +67,19 @@ def correct_category(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
         if set(order.co_handlers) == set(event.co_handlers):
             return
     _offer_anew(recall_if_open(order, REASSIGNED, uow), record, event, uow)
+
+
+def change_handling(event: CaseHandlingChanged, uow: UnitOfWork) -> None:
+    """更改办理方式: apply a dispatcher's choice to the case's order, and so to any that replaces it."""
+    record = uow.store(Cases).get(event.case_id)
+    order = None if record is None else uow.store(Orders).get(record.order_id)
+    if order is None:
+        return
+    written = event.written is True
+    if outcome := limits.change_handling(order, written=written, now=uow.now):
+        save_outcome(outcome, uow, StepInfo(Step.HANDLING_CHANGED, INTAKE, Trigger.FACT))
+    else:
+        save_order(msgspec.structs.replace(order, written=written), uow)
 
 
 def recall_withdrawn_case(event: CaseCancelled, uow: UnitOfWork) -> None:
@@ -145,7 +159,11 @@ def _flag_danger(event: CaseEvent, uow: UnitOfWork) -> WorkOrder | None:
     possible = event.possible is True
     if order is not None and (order.danger, order.possible) != (event.danger, possible):
         order = msgspec.structs.replace(
-            order, danger=event.danger, possible=possible, version=order.version + 1
+            order,
+            danger=event.danger,
+            possible=possible,
+            written=event.written is True,
+            version=order.version + 1,
         )
         save_order(order, uow)
     return order

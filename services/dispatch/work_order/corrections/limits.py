@@ -43,6 +43,7 @@ def with_category(order: WorkOrder, case: AcceptedCaseEvent, limit: str) -> Work
         possible=case.possible is True,
         restriction=case.restriction,
         procedure=case.restriction.procedure,
+        written=case.written is True,
     )
 
 
@@ -77,6 +78,17 @@ def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock
         ),
         detail={"category": case.category, "from_category": order.category},
     )
+
+
+def change_handling(order: WorkOrder, *, written: bool, now: datetime) -> StepOutcome | None:
+    """更改办理方式: tell an order's departments whether to answer in writing; None if the order has ended."""
+    facts = build_guard_input(order, by=INTAKE, now=now)
+    row = transition(order.state, Step.HANDLING_CHANGED, facts, kind=Trigger.FACT)
+    if row is None:
+        return None
+    changed = apply_row(order, row, written=written)
+    at_work = (each.department for each in changed.parties if each.is_open)
+    return StepOutcome(changed, messages=build_change_messages(changed, Change.CORRECTED, *at_work))
 
 
 def _correct_due_time(party: Party, *, limit: Limit, offered_at: datetime, clock: Clock) -> Due:

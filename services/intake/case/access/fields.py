@@ -11,7 +11,7 @@ PROGRESS = (
     *("case_id", "number", "state", "state_since", "updated_at", "version", "master_id", "incident_id"),
     *("community", "grid", "former_places", "narrowed_from"),
     *("occurred_at", "channel", "reported_by", "reported_at"),
-    *("category", "kind", "urgency", "stated_traits", "danger", "released_picture", "urging"),
+    *("category", "kind", "urgency", "stated_traits", "danger", "released_picture", "urging", "asks_written"),
     *("cycle", "escalation", "lead", "co_handlers", "order_id", "attempts", "conferences", "time_claim"),
     *("due_at", "due_provisional", "signed", "returned", "review_on", "city_due_at", "confidential_by"),
     *(

@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from contracts.procedures import CENTRE, Restriction
+from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
 from services.intake.case.model.case import Case
 from services.intake.case.model.states import By, State, Step
@@ -23,14 +23,14 @@ def list_verifiers(case: Case) -> tuple[By, ...]:
     restriction = case.restriction
     at_centre = restriction.keeps_result_at_centre(case.classification.urgency)
     usual = _choose_usual_role(restriction.rules.verifier, at_centre=at_centre)
-    return _add_stand_ins(usual, restriction, case.interests.worker_roles)
+    return _add_stand_ins(usual, case, case.interests.worker_roles)
 
 
 def list_callers(case: Case) -> tuple[By, ...]:
     """Return the roles that may make the return visit. The last role is responsible for the time limit."""
     restriction, interests = case.restriction, case.interests
     usual = _choose_usual_role(restriction.rules.caller, at_centre=restriction.confidential)
-    return _add_stand_ins(usual, restriction, (*interests.worker_roles, *interests.reporter_roles))
+    return _add_stand_ins(usual, case, (*interests.worker_roles, *interests.reporter_roles))
 
 
 def list_next_roles(case: Case) -> tuple[By, ...]:
@@ -44,15 +44,14 @@ def _choose_usual_role(role: Role, *, at_centre: bool) -> Role:
     return Role.DISPATCHER if at_centre and role not in CENTRE else role
 
 
-def _add_stand_ins(usual: Role, restriction: Restriction, interested: tuple[Role, ...]) -> tuple[By, ...]:
+def _add_stand_ins(usual: Role, case: Case, interested: tuple[Role, ...]) -> tuple[By, ...]:
     """Return the usual role, followed by the centre's roles that may stand in for it.
 
     A stand-in is added if somebody in the role did the work or made the report, because that person may not
-    do this step and may have no colleague who could.
+    do this step and may have no colleague who could. It takes the place of a role that nobody holds.
     """
-    roles = []
-    for role in dict.fromkeys(map(restriction.acting, (usual, Role.DISPATCHER, Role.INSPECTOR))):
-        roles.append(By(role))
-        if role not in interested:
-            break
-    return tuple(roles)
+    roles = list(dict.fromkeys(map(case.restriction.acting, (usual, Role.DISPATCHER, Role.INSPECTOR))))
+    held = [each for each in roles if each not in case.interests.vacant_roles] or roles
+    last = next((each for each in held if each not in interested), None)
+    # If all may be barred, the step also waits for whoever gets a vacant post.
+    return tuple(map(By, roles if last is None else held[: held.index(last) + 1]))

@@ -21,7 +21,7 @@ FACTS = PUBLIC | {
     "meeting_id", "met_on", "moved_m", "order_id", "parties", "photo_reused", "place", "place_in_doubt",
     "received_at", "removed", "resolution_id", "resolved", "result_id", "result_sha256", "review_asked",
     "review_on", "rework", "score", "seal", "separate", "sha256", "stage", "still_affected", "waits_for",
-    "was_resolved", "was_score",
+    "was_resolved", "was_score", "written",
 }
 # These are not given with a redaction, since they may point to the reporter: one who is not on the register
 # may be the only tenant of a building, and a split case may be a complaint.
@@ -39,6 +39,7 @@ TEXTS: dict[tuple[Step, str], Readers] = {
     (Step.ANSWER_QUESTION, "answer"): get_readers(cases.AnswerQuestion, "text"),
     (Step.ASK_BY_DEPARTMENT, "question"): get_readers(cases.AskByDepartment, "question"),
     (Step.ASK_REPORTER, "question"): get_readers(cases.AskReporter, "question"),
+    (Step.CHANGE_HANDLING, "reason"): get_readers(corrections.ChangeHandling, "reason"),
     (Step.CONCLUDE, "facts"): get_readers(proceedings.ConcludeCase, "facts"),
     (Step.CONCLUDE, "reference"): get_readers(proceedings.ConcludeCase, "reference"),
     (Step.CONCLUDE, "text"): get_readers(proceedings.ConcludeCase, "text"),

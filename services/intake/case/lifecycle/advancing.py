@@ -233,5 +233,6 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
         restriction=case.restriction,
         meaning=UNSET if case.traits.meaning == 1 else case.traits.meaning,
         building=UNSET if case.confidential else case.place.building or UNSET,
+        written=case.is_written or UNSET,
         **event_fields,
     )

@@ -78,6 +78,41 @@ def is_anonymous(facts: GuardInput) -> bool:
     return facts.case.report.anonymous
 
 
+def needs_check(facts: GuardInput) -> bool:
+    """The case is not answered in writing."""
+    return not facts.case.is_written
+
+
+def is_written(facts: GuardInput) -> bool:
+    """The case is answered in writing."""
+    return facts.case.is_written
+
+
+def is_written_to_reporter(facts: GuardInput) -> bool:
+    """The case is answered in writing, and its reporter is known."""
+    return is_written(facts) and has_known_reporter(facts)
+
+
+def is_written_to_nobody(facts: GuardInput) -> bool:
+    """The case is answered in writing, and the report is anonymous."""
+    return is_written(facts) and is_anonymous(facts)
+
+
+def may_be_written(facts: GuardInput) -> bool:
+    """The case is an ordinary matter or an enquiry, and neither a danger nor an incident."""
+    return facts.case.may_be_written
+
+
+def may_be_written_to_reporter(facts: GuardInput) -> bool:
+    """The case may be answered in writing, and its reporter is known."""
+    return may_be_written(facts) and has_known_reporter(facts)
+
+
+def may_be_written_to_nobody(facts: GuardInput) -> bool:
+    """The case may be answered in writing, and the report is anonymous."""
+    return may_be_written(facts) and is_anonymous(facts)
+
+
 def is_below_conference(facts: GuardInput) -> bool:
     """The case has been reopened at most once, so it does not go to the joint conference yet."""
     return facts.case.work.escalation < DISSATISFACTIONS_BEFORE_CONFERENCE

@@ -10,7 +10,7 @@ from uuid import UUID
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from contracts.categories import Purpose, Traits
+from contracts.categories import DANGERS, Flag, Purpose, Traits
 from contracts.intake.views.cases import CaseReceipt, KeptFor, Redaction
 from contracts.intake.views.danger import DangerStatus
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
@@ -204,6 +204,21 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     def procedure(self) -> Procedure:
         """The kind of matter, which decides who reads and verifies it."""
         return Procedure.COMPLAINT if self.accusation else self.traits.procedure
+
+    @property
+    def may_be_written(self) -> bool:
+        """Whether a written answer may do. After a danger or an incident, somebody always has to look."""
+        if self.danger.is_active or self.is_incident or self.traits.serves(*DANGERS, Purpose.WATCH_ALARM):
+            return False
+        return PROCEDURES[self.procedure].may_be_written or (
+            self.traits.has(Flag.ENQUIRY) and not self.is_complaint
+        )
+
+    @property
+    def is_written(self) -> bool:
+        """书面答复: whether the result needs no photo and no check."""
+        chosen = self.work.asks_written
+        return (self.traits.has(Flag.WRITTEN) if chosen is None else chosen) and self.may_be_written
 
     @property
     def conclusion(self) -> Conclusion | None:

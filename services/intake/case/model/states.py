@@ -42,6 +42,9 @@ ON_THE_WAY = (
 # Until a department has answered, the danger of a case can be confirmed or dismissed.
 UNRESOLVED: tuple[State, ...] = ON_THE_WAY[:5]
 
+# The result waits for its check or its return visit.
+FOLLOWED_UP = (State.ANSWERED, State.CHECKED)
+
 # Which of the six steps a state belongs to; 0 is none of them.
 SIX_STEPS: dict[State, int] = {
     State.REPORTED: 1,

@@ -41,6 +41,7 @@ cases = sa.Table(
     sa.Column("submitter_id", UUID),
     sa.Column("city_due_at", _TIME),
     sa.Column("city_reminded", sa.Text),
+    sa.Column("asks_written", sa.Boolean),
     sa.Column("reported_at", _TIME, nullable=False),
     sa.Column("updated_at", _TIME, nullable=False),
     sa.Column("state_since", _TIME, nullable=False),

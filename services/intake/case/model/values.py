@@ -71,12 +71,13 @@ class Interests(msgspec.Struct, frozen=True, kw_only=True):
     """Who has an interest in a case.
 
     These are the accounts that did the work in any cycle, the staff roles of these accounts, and the staff
-    roles of the reporter.
+    roles of the reporter. `vacant_roles` are those that nobody holds at its place, as of its last result.
     """
 
     workers: tuple[UUID, ...] = ()
     worker_roles: tuple[Role, ...] = ()
     reporter_roles: tuple[Role, ...] = ()
+    vacant_roles: tuple[Role, ...] = ()
 
 
 class Absence(msgspec.Struct, frozen=True, kw_only=True):
@@ -190,6 +191,7 @@ class Work(msgspec.Struct, frozen=True, kw_only=True):
     once any department has signed, and `returned` while the order is back with the dispatcher. `review_on` is
     the last day of the latest suspension, and `conferences` counts referrals to the joint conference. The
     city's 12345 platform wants its reply by `city_due_at`; `city_reminded` names the last reminder of that.
+    `asks_written` is the choice of a written answer or of work on site; None leaves that to the category.
     """
 
     cycle: int = 1
@@ -209,6 +211,7 @@ class Work(msgspec.Struct, frozen=True, kw_only=True):
     urging: Urging | None = None
     city_due_at: datetime | None = None
     city_reminded: str | None = None
+    asks_written: bool | None = None
 
     @property
     def departments(self) -> tuple[str, ...]:

@@ -77,6 +77,7 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
         "unheard": any(each.media_id in unheard for each in case.documents) or msgspec.UNSET,
         "shared_phone": is_bound or msgspec.UNSET,
         "verifier": list_verifiers(case)[0],
+        "written": case.is_written or msgspec.UNSET,
         "incident_id": case.current_incident or msgspec.UNSET,
         "city_due_at": (disclosure.access is not Access.PROGRESS and case.work.city_due_at) or msgspec.UNSET,
         "supporters": extras.supporters,

@@ -91,14 +91,14 @@ def apply_classification(
     is_local = any(each.code == chosen for each in category.local_leads)
     _check_departments(case, category, chosen, co_handlers, by=actor.by)
     by_whom = Classifier.RULE if actor.by is By.RULE else Classifier.DISPATCHER
+    changes = _compute_category_changes(case, category)
+    written = {"written": "true"} if case.with_changes(**changes).is_written else {}
     return advance(
         case,
         row,
         actor,
-        changes=_compute_category_changes(case, category)
-        | mark_as_read(case)
-        | {"lead": chosen, "co_handlers": co_handlers},
-        detail={"category": category.code, "lead": chosen, "co_handlers": ",".join(co_handlers)},
+        changes=changes | mark_as_read(case) | {"lead": chosen, "co_handlers": co_handlers},
+        detail={"category": category.code, "lead": chosen, "co_handlers": ",".join(co_handlers), **written},
         event_fields={
             "lead": chosen,
             "co_handlers": co_handlers,

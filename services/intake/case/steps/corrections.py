@@ -211,6 +211,8 @@ def _find_removable(case: Case, documents: tuple[Document, ...], media_id: UUID)
     wrong = next((each for each in own if each.media_id == media_id), None)
     if wrong is None:
         raise Invalid("this file is not, or no longer, attached here; reload the page", field="media")
+    if case.is_written:
+        return wrong
     left = {each.kind for each in own if each != wrong}
     if (
         wrong.kind is MediaKind.PHOTO

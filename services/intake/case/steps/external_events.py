@@ -64,7 +64,7 @@ class Effect(NamedTuple):
 
 def apply_order_event(case: Case, fact: WorkOrderEvent, *, now: datetime) -> Outcome:
     """Apply an event about the case's work order."""
-    effect = _compute_effect(case, fact)
+    effect = _compute_effect(case, fact, now)
     actor = Actor(By.DISPATCH, now)
     if isinstance(fact, WorkOrderSigned | WorkOrderCompleted):
         actor = actor.since(fact.done_at, case)
@@ -129,7 +129,7 @@ def _is_current(case: Case, fact: WorkOrderEvent) -> bool:
     )
 
 
-def _compute_effect(case: Case, fact: WorkOrderEvent) -> Effect:
+def _compute_effect(case: Case, fact: WorkOrderEvent, now: datetime) -> Effect:
     detail = {"order_id": str(fact.order_id), "department": fact.department}
     event_fields: dict[str, object] = {"department": fact.department}
     match fact:
@@ -158,7 +158,7 @@ def _compute_effect(case: Case, fact: WorkOrderEvent) -> Effect:
                 event_fields | review,
             )
         case WorkOrderCompleted():
-            return _compute_completion_effect(case, fact, detail, event_fields)
+            return _compute_completion_effect(case, fact, detail, event_fields, now)
         case _:
             return Effect({"signed": True} if isinstance(fact, WorkOrderSigned) else {}, detail, event_fields)
 
@@ -200,12 +200,18 @@ def _describe_deadline(due_at: datetime | None) -> dict[str, str]:
 
 
 def _compute_completion_effect(
-    case: Case, fact: WorkOrderCompleted, detail: dict[str, str], event_fields: dict[str, object]
+    case: Case,
+    fact: WorkOrderCompleted,
+    detail: dict[str, str],
+    event_fields: dict[str, object],
+    now: datetime,
 ) -> Effect:
     workers = {*case.workers, *(fact.workers or ()), *filter(None, [fact.handler_id])}
     roles = {*case.interests.worker_roles, *(fact.worker_roles or ())}
     changes: dict[str, object] = {
         "handler_id": fact.handler_id,
+        # A later correction of the category must not say that this result was, or was not, checked.
+        "asks_written": case.is_written,
         "interests": replace(
             case.interests, workers=tuple(sorted(workers)), worker_roles=tuple(sorted(roles))
         ),
@@ -232,4 +238,9 @@ def _compute_completion_effect(
     if case.work.cycle > 1 and case.procedure is not Procedure.DISPUTE:
         # The figures count an answer without this mark by the rule under which it was published.
         result["rework"] = "true"
+    if case.is_written:
+        result["written"] = "true"
+    if case.is_written and case.report.anonymous:
+        event_fields = {"closure": Closure.ANONYMOUS}
+        changes |= event_fields | {"closed_at": now}
     return Effect(changes, detail | result, event_fields)

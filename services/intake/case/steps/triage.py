@@ -181,6 +181,7 @@ def classify(
     actor = authorize_actor(case, Step.CLASSIFY, principal, command.expected_version, now=now)
     former, case = case.place.grid, accept_place(case, area)
     choice = NewCategory(category, unknown_departments)
+    case = case.with_changes(asks_written=command.written if isinstance(command.written, bool) else None)
     classify_it = partial(
         apply_classification, choice=choice, actor=actor, lead=command.lead, co_handlers=command.co_handlers
     )

@@ -4,12 +4,14 @@ from functools import partial
 from operator import attrgetter
 from uuid import UUID
 
+from msgspec.structs import replace
+
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
-from contracts.vocabulary import get_district_code
+from contracts.vocabulary import Role, get_district_code
 from services.intake import metrics
 from services.intake.case.access.four_eyes import list_next_roles
 from services.intake.case.hooks import AFTER_SAVE, BEFORE_SAVE
@@ -19,7 +21,7 @@ from services.intake.case.lifecycle.time_limits import has_time_limit, reassign_
 from services.intake.case.model.case import Case
 from services.intake.case.model.categorising import is_category_of
 from services.intake.case.model.errors import UnknownCaseError
-from services.intake.case.model.states import By
+from services.intake.case.model.states import FOLLOWED_UP, By
 from services.intake.case.steps import confidentiality, inheritance, readers, window_code
 from services.intake.case.store.repository import (
     CaseStore,
@@ -40,6 +42,7 @@ from services.intake.reference.repository import (
     find_district_code,
 )
 from services.intake.reference.values import Area, Category
+from services.vacancies import load_vacancies
 
 _WAITING = attrgetter("state", "work.returned", "waits_until", "awaits_window")
 
@@ -142,7 +145,7 @@ def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
     """
     if before is not None:
         outcome = readers.update_readers(outcome, before, partial(load_staff, uow, outcome.case), now=uow.now)
-    for amend in (note_photos, *BEFORE_SAVE.collect()):
+    for amend in (note_photos, *BEFORE_SAVE.collect(), _note_vacancies):
         outcome = amend(outcome, before, uow)
     case = outcome.case
     _update_time_limit(case, before, uow)
@@ -162,6 +165,20 @@ def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
     if outcome.events:
         uow.after_commit(partial(metrics.count_steps, outcome.events, outcome.waited_s))
     return case
+
+
+def _note_vacancies(outcome: Outcome, _before: Case | None, uow: UnitOfWork) -> Outcome:
+    """Tell a case that waits for its check or return visit which posts are vacant, and its events too."""
+    case = outcome.case
+    if case.state not in FOLLOWED_UP:
+        return outcome
+    vacant = load_vacancies(uow).list_roles_at(case.place.grid, case.place.community)
+    if vacant == case.interests.vacant_roles:
+        return outcome
+    case = case.with_changes(interests=replace(case.interests, vacant_roles=vacant))
+    roles = tuple(map(Role, list_next_roles(case)))
+    events = (replace(e, next_roles=roles) if hasattr(e, "next_roles") else e for e in outcome.events)
+    return outcome._replace(case=case, events=tuple(events))
 
 
 def _update_time_limit(case: Case, before: Case | None, uow: UnitOfWork) -> None:

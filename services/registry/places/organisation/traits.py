@@ -12,6 +12,7 @@ from contracts.vocabulary import Kind, Urgency
 FLAG_PROCEDURES: Mapping[Flag, Procedure] = {
     Flag.PUBLISHABLE: Procedure.REPAIR,
     Flag.OUTAGE: Procedure.REPAIR,
+    Flag.WRITTEN: Procedure.REPAIR,
     Flag.CATALOGUE: Procedure.APPLICATION,
     Flag.ENQUIRY: Procedure.APPLICATION,
     Flag.BACKLOG: Procedure.PETITION,

@@ -18,6 +18,7 @@ from chassis.refusal import Unavailable
 from contracts.department import SignOrder
 from contracts.dispatch.queries import CountReferences
 from contracts.registry.events import DepartmentDefined
+from services import vacancies
 from services.dispatch.deadline import repository as deadline_tables
 from services.dispatch.metrics import REPLIES as REPLIES_METRIC
 from services.dispatch.metrics import STEPS
@@ -64,7 +65,14 @@ from tests.unit.dispatch.builders import (
 def test_the_migration_makes_the_tables_that_the_code_speaks_of(database: Database) -> None:
     tables = sa.MetaData()
     ours = (order_tables.metadata, deadline_tables.metadata, responsibility_tables.metadata)
-    for metadata in (*ours, calendar_tables, chassis_tables, epoch_tables, settled_tables):
+    for metadata in (
+        *ours,
+        vacancies.metadata,
+        calendar_tables,
+        chassis_tables,
+        epoch_tables,
+        settled_tables,
+    ):
         for table in metadata.tables.values():
             table.to_metadata(tables)
     with database.engine.connect() as connection:

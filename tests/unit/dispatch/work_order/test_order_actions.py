@@ -46,7 +46,8 @@ from tests.unit.dispatch.builders import (
 
 DISPATCHER = somebody("dispatcher", "dispatcher")
 EVERYBODY = (officer(LEAD), officer(CO_HANDLER), officer(STRANGER), DISPATCHER, somebody("clerk", "clerk"))
-ASKED_FOR = {row.step for row in TABLE if row.kind is Trigger.COMMAND}
+# These orders' leads can answer for themselves.
+ASKED_FOR = {row.step for row in TABLE if row.kind is Trigger.COMMAND} - {Step.ANSWER_FOR_UNIT}
 NOTHING: dict[str, Any] = dict.fromkeys(("result_text", "asked_text", "ending_text", "legal_basis"))
 Move = Callable[[WorkOrder, CaseRecord], object]
 

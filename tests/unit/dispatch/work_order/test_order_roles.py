@@ -4,13 +4,14 @@ from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 
+import msgspec
 import pytest
 
 from chassis.data.working_years import WorkingYears
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.dispatch import commands as asks
-from contracts.intake.events import CaseCategoryCorrected
+from contracts.intake.events import CaseCategoryCorrected, CaseHandlingChanged
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import handlers, offering, requests, routes
@@ -66,6 +67,10 @@ COMMANDS: dict[Step, tuple[type[Any], dict[str, Any]]] = {
     Step.GRANT_SUSPENSION: (asks.GrantSuspension, {"review_on": REVIEW_ON}),
     Step.DENY_SUSPENSION: (asks.DenySuspension, {"reason": REASON}),
     Step.RESUME: (asks.ResumeOrder, {}),
+    Step.ANSWER_FOR_UNIT: (
+        asks.AnswerForUnit,
+        {"text": REASON, "contact": asks.ContactRecord(at=NOW, channel="phone")},
+    ),
     Step.EXCUSE_PART: (asks.ExcusePart, {"department": CO_HANDLER, "reason": REASON}),
 }
 OF_DEPARTMENTS = (
@@ -88,6 +93,9 @@ FACTS: dict[Step, Callable[[Any], None]] = {
     Step.CASE_REWORKED: lambda uow: handlers.offer_rework(reworked(), uow),
     Step.CASE_REOPENED: lambda uow: handlers.offer_reopened_case(reopened(), uow),
     Step.CASE_CORRECTED: lambda uow: corrections.correct_category(recategorised(), uow),
+    Step.HANDLING_CHANGED: lambda uow: corrections.change_handling(
+        msgspec.convert(msgspec.to_builtins(classified()), CaseHandlingChanged), uow
+    ),
     Step.CASE_MERGED: lambda uow: handlers.recall_merged_case(merged(), uow),
 }
 
@@ -111,6 +119,9 @@ def dispatch(order: WorkOrder | None) -> MemoryService:
 @pytest.mark.parametrize("row", TABLE, ids=lambda row: f"{row.source}-{row.kind}-{row.step}")
 def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     order = None if row.source is None else ORDERS[row.source]()
+    monkeypatch.setattr(
+        "services.dispatch.work_order.dispatcher_handlers.has_unattended_lead", lambda *_: False
+    )
 
     def attempt(principal: Principal) -> None:
         if row.kind is Trigger.FACT:

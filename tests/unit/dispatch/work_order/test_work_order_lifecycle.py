@@ -49,6 +49,7 @@ def fulfilled(row: Row, **changes: Any) -> GuardInput:
     statement = a_statement(order, kind=kinds.get(row.step, StatementKind.SUSPENSION))
     more: dict[str, Any] = {
         "part": PartState.OPEN,
+        "is_unattended": True,
         "days": 1,
         "limit_days": 5,
         "due_at": NOW,

@@ -24,7 +24,7 @@ from contracts.intake.views.mediation import Mediation, PartyConsent
 from contracts.intake.views.proceedings import CaseProceeding, Conclusion
 from contracts.procedures import Finding, Procedure
 from contracts.vocabulary import Evidence, Kind, MediaKind, Urgency
-from services.intake.case.lifecycle import procedure_guards
+from services.intake.case.lifecycle import guards, procedure_guards
 from services.intake.case.lifecycle.advancing import Actor
 from services.intake.case.lifecycle.guard_input import Deadline, GuardInput, Implied, Meeting, Related
 from services.intake.case.lifecycle.permissions import authorize_actor, check_step
@@ -141,7 +141,12 @@ def a_case_for(row: Row) -> Case:
         case = case.with_changes(signed=True, **_APPLICATION)
     if row.target is State.AWAITING_CONFERENCE:
         case = case.with_changes(escalation=2)
-    if (row.step, row.target) == (Step.PASS_CHECK, State.CLOSED):
+    if row.when in {guards.is_written, guards.is_written_to_reporter, guards.is_written_to_nobody}:
+        case = case.with_changes(asks_written=True)
+    if (
+        row.step in {Step.PASS_CHECK, Step.ORDER_COMPLETED, Step.CHANGE_HANDLING}
+        and row.target is State.CLOSED
+    ):
         case = case.with_changes(reporter_id=None)
     if row.kind is Trigger.TIMER and row.step in {Step.WITHDRAW, Step.REOPEN}:
         case = case.with_changes(incident_id=case.case_id)

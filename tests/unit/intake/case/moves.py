@@ -6,7 +6,7 @@ from typing import Protocol
 
 from contracts.dispatch.events import WorkOrderEvent, WorkOrderOffered
 from contracts.intake.commands.applications import SupplyPapers
-from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
+from contracts.intake.commands.corrections import ChangeHandling, RestoreCase, ResumeTriage, UnmergeCase
 from services.intake.case.lifecycle.advancing import Entry, Outcome
 from services.intake.case.lifecycle.time_limits import Wait
 from services.intake.case.model.case import Case
@@ -17,6 +17,7 @@ from services.intake.case.steps import (
     classification,
     corrections,
     external_events,
+    handling,
     merging,
     reaching,
     restoring,
@@ -211,6 +212,17 @@ MOVES: dict[Step, Move] = {
         now=life.clock,
     ),
     Step.CORRECT_CATEGORY: recategorised,
+    Step.CHANGE_HANDLING: lambda life: handling.change_handling(
+        life.case,
+        ChangeHandling(
+            command_id=life.case.case_id,
+            case_id=life.case.case_id,
+            written=not life.case.is_written,
+            reason="咨询",
+        ),
+        DISPATCHER,
+        now=life.clock,
+    ),
     Step.RESUME_TRIAGE: lambda life: triage.resume_triage(
         life.case, with_reason(ResumeTriage), DISPATCHER, now=life.clock
     ),

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.intake.commands.applications import SupplyPapers
-from contracts.intake.commands.corrections import RestoreCase, ResumeTriage, UnmergeCase
+from contracts.intake.commands.corrections import ChangeHandling, RestoreCase, ResumeTriage, UnmergeCase
 from contracts.intake.commands.mediation import RecordDispute
 from contracts.intake.commands.proceedings import ConcludeCase
 from contracts.intake.views.applications import Application
@@ -25,6 +25,7 @@ from services.intake.case.steps import (
     classification,
     corrections,
     external_events,
+    handling,
     reaching,
     reporting,
     restoring,
@@ -159,6 +160,10 @@ COMMANDS: dict[Step, tuple[Principal, Move]] = {
         lambda case, who: classification.correct_category(
             case, asked.another_category(), who, RUBBISH, now=NOW
         ),
+    ),
+    Step.CHANGE_HANDLING: (
+        DISPATCHER,
+        asking(ChangeHandling, handling.change_handling, written=True, reason="咨询"),
     ),
     Step.RESUME_TRIAGE: (
         DISPATCHER,

@@ -65,6 +65,7 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
     (intake.CaseSupported, set()),
     (intake.CaseFollowingChanged, set()),
     (intake.CaseUrged, {(OFFICER, "order.urged"), (DISPATCHER, "case.urged")}),
+    (intake.CaseHandlingChanged, {(OFFICER, "order.handling_changed")}),
     (intake.CaseResultTimeRuled, set()),
     (intake.CasePictureChanged, set()),
     (intake.CaseHandedOver, {(COLLEAGUE, "case.handed_over")}),

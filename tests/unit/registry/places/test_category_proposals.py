@@ -188,3 +188,8 @@ def test_a_group_passes_on_a_lead_only_if_several_members_agree(agreeing, task):
 def test_a_lead_that_is_stated_is_no_guess():
     found = by_name("大类,小类,责任单位\n甲,乙,区社会服务管理指导中心\n")["乙"]
     assert (found.lead, found.lead_guessed, found.unassigned) == ("DDC", False, False)
+
+
+def test_a_sheet_says_which_categories_are_answered_in_writing():
+    found = plan("大类,小类,办理方式\n甲,乙,书面答复\n甲,丙,现场处置\n").categories
+    assert [each.name_zh for each in found if each.traits.has(Flag.WRITTEN)] == ["乙"]

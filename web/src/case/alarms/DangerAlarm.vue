@@ -264,7 +264,7 @@ const whenReady = (action: () => void) => () => {
 if (!props.only) {
   useKeys([
     { keys: ['d'], name: () => t.confirm, handler: whenReady(confirm) },
-    { keys: ['b'], name: () => t.dismiss, handler: whenReady(dismiss) },
+    { keys: ['i'], name: () => t.dismiss, handler: whenReady(dismiss) },
   ])
 }
 </script>
@@ -326,7 +326,7 @@ if (!props.only) {
         </button>
         <button type="button" class="button" :disabled="isDisabled || isConfirmingDismissal" @click="dismiss">
           {{ t.dismiss }}
-          <KeyCap v-if="!only" of="b" />
+          <KeyCap v-if="!only" of="i" />
         </button>
         <button v-if="similarDangers.length > 1" type="button" class="button" @click="dialogDangers = similarDangers">
           {{ t.together(similarDangers.length) }}
@@ -338,7 +338,7 @@ if (!props.only) {
         <template v-else>{{ isOtherCaseSelected ? t.whichOne(excerpt(current)) : t.areYouSure }}</template>
         <button type="button" class="button" :disabled="isDisabled" @click="dismiss">
           {{ t.thisOne }}
-          <KeyCap v-if="!only" of="b" />
+          <KeyCap v-if="!only" of="i" />
         </button>
         <button type="button" class="button plain" @click="isConfirmingDismissal = false">{{ t.leaveIt }}</button>
       </p>

@@ -13,6 +13,7 @@ const KEYS: Record<string, string> = {
   sign: 's',
   complete: 'e',
   complete_part: 'e',
+  answer_for_unit: 'e',
   pass_check: 'y',
   fail_check: 'n',
   archive: 'a',

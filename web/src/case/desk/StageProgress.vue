@@ -29,7 +29,7 @@ const awaitsHandingOver = computed(() => !!own.value && props.view.state === 'an
 const stages = computed(() => {
   const started = stageEntries(props.entries, props.view.step)
   const result = started[HANDING_OVER]
-  if (!own.value || !result) return started
+  if (!own.value || !result || props.view.written) return started
   // The time of the result would be read as the time at which it was handed over.
   started[HANDING_OVER] = props.entries.find(
     ({ step, position }) => step === 'pass_check' && position > result.position,
@@ -74,6 +74,7 @@ function toneOf(index: number) {
       <b v-if="index === awaited && awaitsUser" class="unprinted">{{ deskWords.awaitsYou }}</b>
       <template v-if="!entry && view.step && index + 1 >= view.step">
         <span v-if="index === HANDING_OVER && awaitsHandingOver">{{ stateName(view) }}</span>
+        <span v-else-if="index === HANDING_OVER && view.written">{{ t.written }}</span>
         <span v-else-if="index === 1 && awaitsDangerDecision(view)">{{ t.alarmLimit }}</span>
         <span v-else-if="index !== awaited || !awaitsUser">{{ (own?.ahead ?? t.ahead)[index] }}</span>
       </template>

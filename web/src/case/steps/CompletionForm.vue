@@ -10,6 +10,7 @@ import TextField from '../../forms/TextField.vue'
 import Photos from '../../media/Photos.vue'
 import { navigate } from '../../router/router'
 import { hasRole } from '../../session/session'
+import FilePicker from '../../steps/FilePicker.vue'
 import RepeatedPhotos from '../../steps/RepeatedPhotos.vue'
 import { words } from '../../words/words'
 import { t } from '../words'
@@ -32,7 +33,7 @@ const form = useForm({
 const { values, files } = form
 const missingInputMessage = computed(() =>
   [
-    !files.evidence.length && t.needsResultPhoto,
+    !files.evidence.length && !props.order.written && t.needsResultPhoto,
     !values.text.trim() && words.needsWords,
     !values.contact && t.needsContact,
   ]
@@ -63,7 +64,9 @@ async function complete() {
 <template>
   <AppForm class="card" :form="form" :action="complete" :submit-label="isPart ? t.completePart : words.complete">
     <h2>{{ t.completeAsk }}</h2>
-    <Photos v-model="files.evidence" />
+    <p v-if="order.written" class="soft">{{ t.writtenHow }}</p>
+    <FilePicker v-if="order.written" id="evidence" v-model="files.evidence" />
+    <Photos v-else v-model="files.evidence" />
     <RepeatedPhotos v-if="order.cycle > 1" :shots="files.evidence" :order-id="order.order_id" :cycle="order.cycle" />
     <TextField id="result" v-model="values.text" :label="t.completeHow" rows="3" v-bind="CompletionLimits.text" />
     <FormField v-if="!isIncident" :label="t.contacted" group>

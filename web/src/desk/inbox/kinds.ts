@@ -101,6 +101,7 @@ export const KINDS: Record<TodoKind, Kind> = {
   approval: { icon: Stamp, chip: 'approvals', page: casePage, pane: approval },
   redirect: { icon: ArrowRightLeft, chip: 'approvals', page: casePage, pane: approval },
   time_claim: { icon: Stamp, chip: 'approvals', page: casePage, pane: triageTask },
+  unattended: { icon: MailX, chip: 'approvals', page: casePage, pane: () => import('../approvals/UnattendedPane.vue') },
   unsigned: { icon: AlarmClock, chip: 'urging', page: casePage, pane: approval },
   overdue: { icon: AlarmClock, chip: 'urging', page: casePage, pane: caseSteps },
   supervision: { icon: Flag, chip: 'urging', page: casePage, pane: caseSteps },
@@ -174,6 +175,7 @@ export const KINDS: Record<TodoKind, Kind> = {
   },
   setup: { icon: ListChecks, chip: 'setup', page: at('/desk/setup') },
   vacant_centre: { icon: Users, chip: 'setup', page: at('/accounts') },
+  vacant_inspector: { icon: Users, chip: 'setup', page: at('/accounts') },
   parked: { icon: MailX, chip: 'operations', page: at('/desk/operations') },
 }
 

@@ -110,6 +110,7 @@ const zh = {
     approval: { name: '审批', what: '部门申请延期或挂起，请审批。', action: '打开案件' },
     redirect: { name: '改派', what: '工单已退回或收回，请另派部门。', action: '打开案件' },
     time_claim: { name: '认定办结时间', what: '部门称已按时办结，请认定。', action: '打开案件' },
+    unattended: { name: '无人接单', what: '承办单位没有账号，也没有对接软件，看不到工单。', action: '打开案件' },
     unsigned: { name: '未签收', what: '部门没有按时签收，请催办。', action: '打开案件' },
     overdue: { name: '催办', what: '工单已超期，请催办。', action: '打开案件' },
     supervision: { name: '督办', what: '这一件正在督办，请跟进。', action: '打开案件' },
@@ -185,7 +186,16 @@ const zh = {
       action: '去核对',
     },
     setup: { name: '开通', what: '开通还有步骤没有完成。', action: '继续开通' },
-    vacant_centre: { name: '服务中心空缺', what: '这个社区的服务中心没有人，申请和回访无人办理。', action: '安排人员' },
+    vacant_centre: {
+      name: '服务中心空缺',
+      what: '这个社区的服务中心没有人，申请无人办理，回访暂由区指导中心代办。',
+      action: '安排人员',
+    },
+    vacant_inspector: {
+      name: '没有督查员',
+      what: '投诉调度员的案件，以及调度员经手后需要别人核查的案件，无人办理。',
+      action: '安排人员',
+    },
     parked: { name: '搁置的消息', what: '有系统消息处理失败，请查看原因后重试。', action: '查看消息' },
   },
 }
@@ -321,6 +331,11 @@ const en: typeof zh = {
       what: 'The department says that it finished in time. Rule on it.',
       action: 'Open the case',
     },
+    unattended: {
+      name: 'Nobody to take it',
+      what: 'The unit has neither an account nor software, and cannot see its order.',
+      action: 'Open the case',
+    },
     unsigned: {
       name: 'Unsigned',
       what: 'The department has not signed for it in time. Urge it.',
@@ -450,8 +465,13 @@ const en: typeof zh = {
     setup: { name: 'Going live', what: 'Some steps of going live are unfinished.', action: 'Continue' },
     vacant_centre: {
       name: 'Vacant service centre',
-      what: 'This community has no clerk, so nobody takes its applications and return visits.',
+      what: 'This community has no clerk, so nobody takes its applications, and the centre makes its return visits.',
       action: 'Appoint a clerk',
+    },
+    vacant_inspector: {
+      name: 'No inspector',
+      what: 'Nobody can take a complaint about the dispatchers, or check their own work.',
+      action: 'Appoint an inspector',
     },
     parked: {
       name: 'Parked messages',

@@ -21,6 +21,8 @@ import ConfidentialityPanel from '../confidential/ConfidentialityPanel.vue'
 import { useChoices } from './choices'
 import DecisionButtons from './DecisionButtons.vue'
 import { caseDetails, prefetchDetails } from './details'
+import { useHandling } from './handling'
+import HandlingChoice from './HandlingChoice.vue'
 import SimilarCases from './SimilarCases.vue'
 import { useTriage } from './state'
 import { t } from './words'
@@ -75,7 +77,8 @@ const confidentiality = ref<InstanceType<typeof ConfidentialityPanel>>()
 function classify(code: string) {
   const category = categories.value.find(item => item.code === code)
   const { lead, targets } = decisions
-  const body = { category: code, ...(lead && { lead: lead.key }) }
+  const written = handling.chosen
+  const body = { category: code, ...(lead && { lead: lead.key }), ...(written !== undefined && { written }) }
   const summary = [nameOf(category) || code, lead && t.goesTo(lead.name)].filter(Boolean).join(' · ')
   const send = (reports: TriageItem[], heard = '') =>
     decisions.decide('classification', body, t.done.classification(summary), reports, heard ? { heard } : {})
@@ -90,6 +93,7 @@ function classify(code: string) {
   } else send(targets, hearing.value?.words())
 }
 const choices = useChoices(() => view.value, classify)
+const handling = useHandling(() => choices.suggestions[0]?.category)
 </script>
 
 <template>
@@ -106,6 +110,7 @@ const choices = useChoices(() => view.value, classify)
         <CaseHold v-if="!queue.isCurrentGone" :id="report.case_id" />
         <PlaceSuggestions v-if="allows(view, 'correct_place')" :view="view" :text="view.text" @done="refreshAll()" />
       </template>
+      <HandlingChoice v-if="handling.isOffered" v-model="handling.isWritten" />
       <p v-if="choices.canRedact">
         <button type="button" class="button" @click="confidentiality?.openRedaction()">
           {{ view.redaction ? confidentialWords.correct : confidentialWords.write }}
@@ -144,6 +149,7 @@ const choices = useChoices(() => view.value, classify)
         <span class="soft">{{ report.number }}</span>
       </template>
       <template #meta>{{ report.address || named(queue.names, report.mention?.code ?? report.grid) }}</template>
+      <HandlingChoice v-if="handling.isOffered" v-model="handling.isWritten" />
       <template #rail><SimilarCases /></template>
       <template #bar>
         <ActionBar :label="t.choose"><DecisionButtons :choices="choices" /></ActionBar>

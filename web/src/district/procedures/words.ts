@@ -92,8 +92,10 @@ const en: typeof zh = {
 const t = bilingual(zh, en)
 
 /** Return the name of a case's state in its procedure. */
-export const stateName = (subject: OfProcedure & { state: string }): string =>
-  t[procedureOf(subject)]?.states[subject.state] ?? words.states[subject.state] ?? subject.state
+export const stateName = (subject: OfProcedure & { state: string; written?: boolean | undefined }): string =>
+  (subject.written ? undefined : t[procedureOf(subject)]?.states[subject.state]) ??
+  words.states[subject.state] ??
+  subject.state
 
 /** Return the name of an order's cycle after the first. */
 export const laterCycleName = (order: OfProcedure & { cycle: number }): string =>

@@ -16,8 +16,10 @@ const REFUSED_SIGNATURES: [RegExp, keyof typeof t.kinds][] = [
 ]
 
 /** Return why the server would refuse a file, or an empty string if it would accept it. */
-export async function checkFileType(file: File, takesPdf: boolean): Promise<string> {
+export async function checkFileType(file: File, takesDocuments: boolean): Promise<string> {
   const head = String.fromCharCode(...new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
   const kind = REFUSED_SIGNATURES.find(([start]) => start.test(head))?.[1] ?? 'unknown'
-  return ACCEPTED_SIGNATURES.test(head) || (takesPdf && kind === 'pdf') ? '' : t.refused(file.name, t.kinds[kind])
+  // Only the server can tell Word files from others in the same container.
+  const isDocument = kind === 'pdf' || (/^(PK|\xd0\xcf)/.test(head) && /\.(docx?|wps)$/i.test(file.name))
+  return ACCEPTED_SIGNATURES.test(head) || (takesDocuments && isDocument) ? '' : t.refused(file.name, t.kinds[kind])
 }

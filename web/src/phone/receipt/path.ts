@@ -28,6 +28,7 @@ function sorting(view: CaseView): PathStep {
 
 function afterHandling(view: CaseView): PathStep[] {
   if (hasOwnWords(view)) return [{ text: t.tellsResult }]
+  if (view.written) return [{ text: t.youConfirm }]
   const check = procedureOf(view) === 'repair' && view.verifier === 'grid_worker' ? t.checksOnSite : t.checks
   return [{ text: check(actor(view.verifier)) }, { text: t.youConfirm }]
 }

@@ -52,6 +52,7 @@ LAYOUT = _LevelsLayout(
         "lead_number": _join((*_LEADS, "DISPOSE_UNIT", "单位", "部门"), _NUMBER),
         "kind": ("类型", "性质", "事部件类型"),
         "urgency": ("紧急程度",),
+        "handling": ("办理方式",),
         "limit": _join(("", "办理", "处置", "办结", "处理", "结案"), ("时限", "期限")),
     },
     needed=("major",),

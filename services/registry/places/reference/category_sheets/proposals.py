@@ -115,7 +115,7 @@ class Proposer:
             return Proposal(category, is_new)
         stated = self._list_stated(entry)
         given = self._list_chosen(entry) | stated
-        category = self._fill(entry, category, given)
+        category = _set_handling(entry, self._fill(entry, category, given))
         closed = {*stated, *(("publishable",) if resemblance.is_private(_list_names(entry)) else ())}
         return Proposal(category, is_new, tuple(each for each in _FIELDS if each not in closed), tuple(given))
 
@@ -293,6 +293,15 @@ def _set_publishable(entry: Entry, category: Category, chosen: bool | None, *, i
     if chosen is False:
         flags.discard(Flag.PUBLISHABLE)
     return replace(category, traits=replace(traits, flags=sort_flags(flags)))
+
+
+def _set_handling(entry: Entry, category: Category) -> Category:
+    """Return a category that is answered in writing if its row, or else its nearest group's, says so."""
+    stated = [each.stated.handling for each in entry.path if each.stated.handling]
+    if not stated or category.traits.procedure is not Procedure.REPAIR:
+        return category
+    flags = set(category.traits.flags) - {Flag.WRITTEN} | ({Flag.WRITTEN} if "书面" in stated[-1] else set())
+    return replace(category, traits=replace(category.traits, flags=sort_flags(flags)))
 
 
 def _set_lead(category: Category, lead: str | None) -> Category:

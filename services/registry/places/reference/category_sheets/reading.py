@@ -45,6 +45,7 @@ class Stated(NamedTuple):
     limit: str | None = None
     lead: str | None = None
     lead_number: str | None = None
+    handling: str | None = None
 
     def fill(self, other: Stated) -> Stated:
         """Return these values, with the gaps filled from others."""
@@ -233,4 +234,5 @@ def _read_task(line: Line, path: _Path, unit: str) -> Stated:
         limit=limit,
         lead=cells.get("lead"),
         lead_number=cells.get("lead_number", "").removesuffix(".0") or None,
+        handling=cells.get("handling"),
     )

@@ -4,6 +4,7 @@ import type { Flag, Procedure, Purpose } from '../../../api/types'
 const FLAG_PROCEDURES: Partial<Record<Flag, Procedure>> = {
   publishable: 'repair',
   outage: 'repair',
+  written: 'repair',
   catalogue: 'application',
   enquiry: 'application',
   backlog: 'petition',

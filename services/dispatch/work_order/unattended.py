@@ -1,0 +1,32 @@
+"""Finds the orders that nobody in their unit can see."""
+
+import sqlalchemy as sa
+
+from chassis.data.sql import Condition, Expression, has_key, inline
+from chassis.data.unit_of_work import UnitOfWork
+from chassis.principal import COMMUNITY_WORK
+from services.dispatch.responsibility.repository import department
+from services.dispatch.work_order.models import BY_SOFTWARE, work_order_timeline
+from services.dispatch.work_order.work_order import WorkOrder
+from services.vacancies import vacancies
+
+
+def is_unattended(code: Expression, community: Expression) -> Condition:
+    """Return the condition that a department has neither an account nor software for an order at a place.
+
+    Every department that comes with the product has a queue, so software counts once it has taken a step.
+    """
+    unit = sa.case((code == inline(COMMUNITY_WORK), community), else_=code)
+    lacks_account = has_key(sa.select(vacancies.c.units).scalar_subquery(), unit)
+    steps = work_order_timeline.alias("by_software")
+    has_answered = sa.exists().where(steps.c.by == department.c.code, BY_SOFTWARE)
+    with_software = sa.select(department.c.code).where(
+        ~department.c.browser_only, ~department.c.removed, has_answered
+    )
+    return sa.and_(lacks_account.is_(True), code.not_in(with_software))
+
+
+def has_unattended_lead(order: WorkOrder, uow: UnitOfWork) -> bool:
+    """Return whether nobody can answer an order for its lead."""
+    lead, community = (sa.literal(each, sa.Text) for each in (order.lead, order.community))
+    return bool(uow.connection.scalar(sa.select(is_unattended(lead, community))))

@@ -1,0 +1,33 @@
+"""办理方式: whether a case is handled on site or answered in writing. Pure."""
+
+from datetime import datetime
+
+from chassis.principal import Principal
+from chassis.refusal import Invalid
+from contracts.intake.commands.corrections import ChangeHandling
+from contracts.intake.events import Closure
+from services.intake.case.lifecycle.advancing import Outcome, advance
+from services.intake.case.lifecycle.permissions import authorize_actor, check_step
+from services.intake.case.model import validation
+from services.intake.case.model.case import Case
+from services.intake.case.model.states import FOLLOWED_UP, State, Step
+
+
+def change_handling(case: Case, command: ChangeHandling, principal: Principal, *, now: datetime) -> Outcome:
+    """更改办理方式: a dispatcher chooses the other way, with a reason. Raises: Invalid."""
+    actor = authorize_actor(case, Step.CHANGE_HANDLING, principal, command.expected_version, now=now)
+    reason = validation.clean_text(command.reason, "reason")
+    row = check_step(case, Step.CHANGE_HANDLING, actor, text=reason)
+    # A result that waits for its check is not taken as written, whatever has become of a danger since.
+    if command.written == (case.is_written and case.state is not State.ANSWERED):
+        raise Invalid("the case is handled in this way already; choose the other", field="written")
+    changes: dict[str, object] = {"asks_written": command.written}
+    event_fields: dict[str, object] = {"department" if row.target in FOLLOWED_UP else "lead": case.work.lead}
+    if row.target is State.CLOSED:
+        event_fields = {"closure": Closure.ANONYMOUS}
+        changes |= event_fields | {"closed_at": actor.now}
+    detail = {"written": str(command.written).lower(), "reason": reason}
+    return advance(case, row, actor, changes=changes, detail=detail, event_fields=event_fields)
+
+
+DECISIONS = {ChangeHandling: change_handling}

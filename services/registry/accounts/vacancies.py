@@ -1,0 +1,57 @@
+"""Tells the other services which posts nobody holds, so that the guidance centre gets their work."""
+
+from collections.abc import Sequence
+
+import msgspec
+import sqlalchemy as sa
+from sqlalchemy import Connection
+
+from chassis.context import Context
+from chassis.data.clock import cell_now
+from chassis.data.engine import Database
+from chassis.data.sql import is_one_of
+from chassis.local_time import to_local_day
+from contracts.procedures import CENTRE
+from contracts.registry.events import UNKNOWN_PLACE, Tier, VacanciesChanged
+from contracts.vocabulary import Role
+from services.registry.accounts.account import Account
+from services.registry.accounts.repository import PublishedVacancies
+from services.registry.accounts.staff_reads import list_open_accounts
+from services.registry.places.organisation.models import departments, places
+from services.vacancies import KEY, Vacancies
+
+_PLACES = sa.select(places.c.code, places.c.tier).where(
+    is_one_of(places.c.tier, (Tier.DISTRICT, Tier.STREET, Tier.COMMUNITY, Tier.GRID))
+)
+
+
+def publish_vacancies(database: Database) -> None:
+    """Publish the vacancies if they differ from those last published, whatever the cause."""
+    with database.reading() as connection:
+        event = _find_vacancies(connection)
+        published = PublishedVacancies.find(connection, [KEY]).get(KEY)
+    present = Vacancies(**msgspec.structs.asdict(event))
+    if published is None or published.value != present:
+        with database.writing(Context.for_system()) as uow:
+            uow.store(PublishedVacancies).define(KEY, present, event, subject=KEY)
+
+
+def _find_vacancies(connection: Connection) -> VacanciesChanged:
+    today = to_local_day(cell_now(connection))
+    staff = [each.as_of(today) for each in list_open_accounts(connection)]
+    tiers = {UNKNOWN_PLACE: None} | {row.code: row.tier for row in connection.execute(_PLACES)}
+    above_grids = {code for code, tier in tiers.items() if tier != Tier.GRID}
+    units = above_grids | set(connection.scalars(sa.select(departments.c.code)))
+    units -= {each.department for each in _filter(staff, Role.DEPARTMENT)}
+    units -= {each.community for each in _filter(staff, Role.CLERK, Role.COMMITTEE)}
+    grids = {code for each in _filter(staff, Role.GRID_WORKER) for code in (each.grid, *each.further_grids)}
+    return VacanciesChanged(
+        grids=tuple(sorted(tiers.keys() - grids)),
+        windows=tuple(sorted(above_grids - {each.community for each in _filter(staff, Role.CLERK)})),
+        units=tuple(sorted(units)),
+        roles=tuple(role for role in sorted(CENTRE) if not _filter(staff, role)),
+    )
+
+
+def _filter(staff: Sequence[Account], *roles: Role) -> list[Account]:
+    return [each for each in staff if any(role in each.roles for role in roles)]
