@@ -329,8 +329,8 @@ def test_messages_are_in_the_order_of_the_steps_time(district: Database) -> None
 def test_a_message_shows_its_categorys_name(district: Database) -> None:
     hear(district, *A_LOOP)
     (visit,) = messages(district, CLERK).items
-    assert visit.text_zh == "案件“路灯故障 尾号0123”已通过核查，请回访上报人。"
-    assert visit.text_en == "Case “street lamp, no. …0123” passed its check; please contact the reporter."
+    assert visit.text_zh == "案件“路灯故障 尾号0123”已有结果，请回访上报人。"
+    assert visit.text_en == "Case “street lamp, no. …0123” has its result; please contact the reporter."
 
 
 def test_an_order_is_named_by_its_building_until_its_case_becomes_confidential(district: Database) -> None:
