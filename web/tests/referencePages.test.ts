@@ -38,8 +38,10 @@ const REFERENCE = {
   '/reference/categories': { items: [named('06', '矛盾纠纷', { parent: null }), named('0603', '民商债务纠纷', TASK)] },
   '/reference/departments': { items: [named('SFJ', '司法局'), named('COM', '社区')] },
   '/reference/places?tier=community&ended=true': {
-    items: [named('c', '东凤社区', { tier: 'community', street: '城关街道' })],
+    items: [named('c', '东凤社区', { tier: 'community', parent: 's', street: '城关街道' })],
   },
+  '/reference/places?tier=street&ended=true': { items: [named('s', '城关街道', { tier: 'street', parent: 'd' })] },
+  '/reference/places?tier=district&ended=true': { items: [named('d', '河东区', { tier: 'district' })] },
   '/reference/places?tier=grid&ended=true': { items: [named('g', '第一网格', { tier: 'grid', parent: 'x' })] },
   '/reference/open-cases': { total: 3, categories: {}, departments: {}, grids: { g: 3 } },
   '/accounts': { items: [WORKER], next_cursor: null },
@@ -86,12 +88,13 @@ test('a grid names its workers and its open cases, and cannot be removed', async
   expect(findButton('删除')).toBeUndefined()
 })
 
-test('an unused community is renamed, and removed after a question', async () => {
+test('an unused community is renamed, taken out of its street, and removed after a question', async () => {
   const { field, fill, press, sends, bodies } = openReference('place/c')
-  expect((await field('所属街道')).value).toBe('城关街道')
+  expect((await field('所属街道（镇）')).value).toBe('s')
+  await fill('所属街道（镇）', 'd')
   await fill('中文名称', '东风社区')
   await press('保存')
-  await sends('/reference/places', { code: 'c', name_zh: '东风社区' })
+  await sends('/reference/places', { code: 'c', parent: 'd', name_zh: '东风社区' })
   await press('删除')
   expect(bodies('/reference/places/c/removal')).toEqual([])
   await press('确认删除')

@@ -179,7 +179,8 @@ def test_a_street_is_added_renamed_and_removed_once_its_communities_have_moved(e
 
 
 def test_namesakes_are_shown_with_their_streets_and_never_share_one(empty):
-    run(empty, "镇（街道）,村（社区）\n北山镇,王村\n北山镇,李村\n南湖乡,王村\n".encode())
+    villages = ("北山镇,王村,410102100200", "北山镇,李村,410102100201", "南湖乡,王村,410102200200")
+    run(empty, "\n河东区,".join(("县（区）,镇（街道）,村（社区）,统计用区划代码", *villages)).encode())
     found = {each.code: each.qualifier or None for each in organisation.list_places(empty, ListPlaces())}
     assert [found[each] for each in ("c01", "c02", "c03", "c03-g01")] == ["北山镇", None, "南湖乡", "南湖乡"]
     with pytest.raises(Refusal, match="exists already"):

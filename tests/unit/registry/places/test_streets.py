@@ -8,11 +8,13 @@ from chassis.tables.reader import read
 from contracts.registry.events import Tier
 from contracts.registry.remits import Remit, RemitKind
 from contracts.registry.views.organisation import Ending, Founding, Moving, ReorganisationPlan
+from demo.district.before_reform import NEW, OFFICE, OLD, list_old_places
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.accounts.staffing.rows import LAYOUT, parse_row
+from services.registry.places import reference_data
 from services.registry.places.organisation.department import Department
-from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.place import UNITS, Place
 from services.registry.places.outlines.reading.layer import Feature
 from services.registry.places.outlines.reading.matching import Matcher
 from services.registry.reorganisation.outcome import District, Outcome
@@ -134,3 +136,18 @@ def test_a_remit_keeps_a_street_that_goes_on_and_the_communities_of_one_that_end
     office = Department(code="BS", name_zh="北山镇政府", name_en="-", remit=remit)
     outcome, _ = enact(PLACES, ReorganisationPlan(ended=(Ending(place=ended, heir="c3"),)), ON)
     assert [each.remit.places for each in redraw_remits([office], outcome.tree)] == places
+
+
+def test_the_articles_reform_abolishes_the_street_and_undoing_it_brings_the_street_back():
+    today = [each for each in reference_data.read().places if each.tier in (Tier.DISTRICT, *UNITS, Tier.GRID)]
+    before = {each.code: each for each in list_old_places(today)}
+    heirs = {OFFICE: NEW[0], **{code: heir for code, (*_, heir) in OLD.items()}}
+    plan = ReorganisationPlan(
+        founded=tuple(Founding(code=code, name_zh=code, name_en=code) for code in NEW),
+        moved=tuple(Moving(place=each.code, to=each.parent) for each in today if each.parent in NEW),
+        ended=tuple(Ending(place=code, heir=heir) for code, heir in heirs.items()),
+    )
+    outcome, places = enact(before, plan, ON)
+    assert parents(outcome) == {each.code: each.parent for each in today if each.tier is Tier.COMMUNITY}
+    undone, _ = enact(places, reverse_plan(outcome), LATER)
+    assert {code for code, parent in parents(undone).items() if parent == OFFICE} == OLD.keys()
