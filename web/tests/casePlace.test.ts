@@ -17,7 +17,10 @@ beforeEach(async () => {
   answerWith({}, () => json({ items: [] }))
   await readNames()
   streetPlaces.value = [place('street', 's1', 'd', '青石镇'), place('street', 's2', 'd', '杏坪镇')]
-  communities.value = [place('community', 'v1', 's1', '柳树湾村'), place('community', 'v2', 's2', '柳树湾村')]
+  communities.value = [
+    { ...place('community', 'v1', 's1', '柳树湾村'), qualifier: '青石镇' },
+    place('community', 'v2', 's2', '柳树湾村'),
+  ]
   places.value = [place('grid', 'g1', 'v1', '第一网格'), place('grid', 'g2', 'v2', '第一网格')]
 })
 

@@ -9,8 +9,15 @@ import { t } from './words'
 
 export const UNKNOWN_PLACE = 'unknown'
 
+/** A path shows the street, so its names need no qualifier. */
 const placesByCode = computed(
-  () => new Map([...places.value, ...communities.value, ...streetPlaces.value].map(each => [each.code, each])),
+  () =>
+    new Map(
+      [...places.value, ...communities.value, ...streetPlaces.value].map(each => [
+        each.code,
+        { ...each, qualifier: '' },
+      ]),
+    ),
 )
 const gridCounts = computed(() => {
   const counts = new Map<string | null, number>()

@@ -18,7 +18,7 @@ function listLikely(found: string | undefined): FinderItem[] {
   const path = listPath(found)
   const [street, village] = ['street', 'community'].map(tier => path.find(each => each.tier === tier))
   const namesakes = communities.value.filter(
-    each => isOffered(each) && each !== village && each.name_zh === village?.name_zh,
+    each => isOffered(each) && each.code !== village?.code && each.name_zh === village?.name_zh,
   )
   const toItem = (key: string, hint: string): FinderItem => ({ key, name: placeLabel(key), hint })
   return [
