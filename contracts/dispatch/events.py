@@ -184,7 +184,8 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     may the other `workers`, whose staff roles are `worker_roles`. `contacted_at` is when the department spoke
     to the reporter; it is None if they spoke before the department had the order. If the work was reported
     offline, `done_at` is the time of that report, and `at` is the time when the report arrived. `claimed_at`
-    replaces a `done_at` that needs a dispatcher's ruling.
+    replaces a `done_at` that needs a dispatcher's ruling. `passed_to` is the community that did the work for
+    the leading street; the author of its answer is the handler.
     """
 
     type: ClassVar[str] = "dispatch.work_order.completed.v1"
@@ -197,6 +198,7 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     contacted_at: datetime | None = None
     done_at: datetime | None = None
     claimed_at: datetime | None = None
+    passed_to: str | UnsetType = UNSET
 
 
 class WorkOrderUrged(WorkOrderEvent, frozen=True, kw_only=True):
