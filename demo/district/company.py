@@ -4,7 +4,7 @@ from contracts.registry.remits import Remit, RemitKind
 from services.registry.demo import SETTLED
 from services.registry.places.organisation.department import Department
 
-DOORS, _SNOW = "0383", "0180"
+DOORS, SNOW = "0383", "0180"
 COMPANY = Department(
     code="SKWY",
     name_zh="四矿物业(虚构)",
@@ -14,6 +14,6 @@ COMPANY = Department(
         kind=RemitKind.PROPERTY,
         supervisor="ZJJ",
         places=tuple(f"{SETTLED}-g{number:02}" for number in range(1, 7)),
-        categories=(_SNOW, DOORS),
+        categories=(SNOW, DOORS),
     ),
 )

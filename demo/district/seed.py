@@ -18,6 +18,7 @@ from demo.district import before_reform, people
 from demo.district.accounts import DemoAccount, iter_demo_accounts
 from demo.district.calendar import settle_years
 from demo.district.company import COMPANY
+from demo.district.streets import OFFICES, add_streets
 from services.registry import demo
 from services.registry.accounts.account import Account, check_account
 from services.registry.accounts.handlers import define_account, load_posting
@@ -60,7 +61,7 @@ def seed(
     data = amended.apply_to(reference_data.read())
     if district not in ("", data.district):
         raise WrongCellError(f"the data files are of the district {data.district}")
-    data = data._replace(departments=[*data.departments, COMPANY])
+    data = data._replace(places=add_streets(data.places), departments=[*data.departments, COMPANY, *OFFICES])
     accounts = list(iter_demo_accounts(data.places, data.departments))
     if amended.before_reform:
         accounts = list(before_reform.iter_old_accounts(accounts, data.places))

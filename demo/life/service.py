@@ -3,6 +3,7 @@
 from contracts.registry.events import Tier
 from demo.actors import Actors
 from demo.district.company import COMPANY
+from demo.district.streets import OFFICES
 from demo.life.community_life import COMMUNITIES, CommunityLife
 from demo.life.setting import BUILDING, DISPATCHER, OFFICER, Days, get_elder_id, get_home_code
 from services.registry.demo import CLERK, HOME_GRID, OPERATOR, SETTLED, derive_account_id
@@ -50,7 +51,8 @@ def open_other_offices(actors: Actors, _days: Days) -> None:
     actors.post(OPERATOR, "/duty-list", {"levels": levels})
     data = reference_data.read()
     communities = [each.code for each in data.places if each.tier is Tier.COMMUNITY]
-    departments = [each.code for each in (*data.departments, COMPANY) if each.code not in _WITHOUT_PHONE]
+    bodies = (*data.departments, COMPANY, *OFFICES)
+    departments = [each.code for each in bodies if each.code not in _WITHOUT_PHONE]
     for number, unit in enumerate((*departments, *communities), 1):
         actors.post(DISPATCHER, "/duty-phones", {"unit": unit, "phone": f"0000-00090{number:02}"})
     for code in (each for each in communities if each not in COMMUNITIES):

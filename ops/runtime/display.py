@@ -32,6 +32,7 @@ _LOGINS = (
     ("hotline 热线", "hotline", "enters reports from callers"),
     ("dispatcher 区指导中心", "dispatcher", "classifies, assigns departments"),
     ("department 区直部门", "officer-cgj", "sees orders; one for each department"),
+    ("street office 街道办", "officer-yljd", "runs c06 to c12, passes orders down"),
     ("property manager 物业", "officer-skwy", "doors and snow in Sikuang estate"),
     ("committee 居委会", "committee-c02", "meetings; c01 to c37"),
     ("archivist 档案员", "archivist", "archives and seals"),

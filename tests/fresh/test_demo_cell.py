@@ -48,7 +48,8 @@ def test_every_kind_of_sample_is_there(demo):
     assert [path for login, paths in lists.items() for path in paths if not items(demo, login, path)] == []
     assert not any(each["provisional"] for each in items(demo, "dispatcher", "/cases?limit=100"))
     departments = items(demo, "officer-skwy", "/reference/departments")
-    assert [each["code"] for each in departments if each.get("is_local")] == ["SKWY"]
+    local = {each["code"] for each in departments if each.get("is_local")}
+    assert local == {"SKWY", "YLJD", "WCJD", "FPJD", "QXJD"}
     assert demo.person("operator").get("/setup").json()["ticked"]
 
 

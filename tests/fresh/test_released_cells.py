@@ -17,6 +17,7 @@ import pytest
 from qiaotou_department import Contact, Department, Settings, demonstration, steps
 
 from demo.district.company import COMPANY
+from demo.district.streets import OFFICES
 from gateway.http.responses import PREFIX
 from gateway.wsgi import describe_only
 from ops.admin.publication import publish
@@ -128,7 +129,7 @@ def close(district: District, case_id: str) -> None:
 
 
 def without_additions(path, answer, before):
-    """An upgrade adds emergency categories, steps, a figure and a demo's property company, and no more."""
+    """An upgrade adds emergency categories, steps, a figure, a demo's company and streets, and no more."""
     if path.startswith("/figures?"):
         known = {each["figure"] for group in before["groups"] for each in group["figures"]}
         answer = answer | {"groups": [without_new_figures(each, known) for each in answer["groups"]]}
@@ -136,7 +137,7 @@ def without_additions(path, answer, before):
         added = NEW_CATEGORIES - {each["code"] for each in before["items"]}
         return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
     if path == "/reference/departments":
-        added = {COMPANY.code} - {each["code"] for each in before["items"]}
+        added = {each.code for each in (COMPANY, *OFFICES)} - {each["code"] for each in before["items"]}
         return answer | {"items": [each for each in answer["items"] if each["code"] not in added]}
     if path.startswith("/cases/") and "actions" in answer:
         return without_new_limit(without_new_steps(answer, before), before)

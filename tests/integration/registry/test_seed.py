@@ -46,6 +46,8 @@ from tests.support.messages import rows, sent
 pytestmark = pytest.mark.extended
 
 DISTRICT = "140303"
+# They reach a fixed distance into the future.
+YEARS = len(reference_data.read_template().years)
 
 
 def seeded(database: Database, mode: str = "production") -> SeedCounts:
@@ -140,12 +142,12 @@ def test_the_migration_makes_the_tables_that_the_code_declares(database: Databas
 
 
 def test_a_production_cell_begins_with_departments_and_categories_and_no_place(database: Database) -> None:
-    assert seeded(database) == SeedCounts(places=0, departments=30, categories=103, years=33, accounts=0)
+    assert seeded(database) == SeedCounts(places=0, departments=30, categories=103, years=YEARS, accounts=0)
     told = sent(database)
     assert Counter(event.type for event in told) == {
         "registry.department.defined.v1": 30,
         "registry.category.defined.v1": 91,
-        "registry.calendar.published.v1": 33,
+        "registry.calendar.published.v1": YEARS,
     }
     assert rows(database, "SELECT count(*) FROM account, credential") == [(0,)]
 
@@ -153,7 +155,7 @@ def test_a_production_cell_begins_with_departments_and_categories_and_no_place(d
 def test_everything_is_told_once_under_a_subject_of_its_own(staffed: Database) -> None:
     told = sent(staffed)
     subjects = [event.subject for event in told]
-    assert len(set(subjects)) == len(subjects) == 497 + 31 + 91 + 33 + 437
+    assert len(set(subjects)) == len(subjects) == 501 + 35 + 91 + YEARS + 441
     assert {event.sequence for event in told} == {1}
     assert all(event.orderingkey == event.subject and event.source == "registry" for event in told)
     worker = str(demo.derive_account_id("worker-c01-g01"))
@@ -294,8 +296,8 @@ def test_categories_and_departments_are_listed(founded: Database) -> None:
 def test_two_seeds_at_once_define_everything_once(database: Database) -> None:
     with ThreadPoolExecutor(2) as threads:
         outcomes = list(threads.map(lambda _: seeded(database, "test"), range(2)))
-    assert sorted(outcomes) == [SeedCounts(0, 0, 0, 0, 0), SeedCounts(3852, 31, 103, 33, 437, persons=225)]
-    assert len(sent(database)) == 497 + 31 + 91 + 33 + 437
+    assert sorted(outcomes) == [SeedCounts(0, 0, 0, 0, 0), SeedCounts(3856, 35, 103, YEARS, 441, persons=225)]
+    assert len(sent(database)) == 501 + 35 + 91 + YEARS + 441
 
 
 @pytest.mark.parametrize(
@@ -323,7 +325,7 @@ def test_the_command_says_one_line_and_no_secret(
     assert (done.returncode, said["event"], said["mode"], done.stderr) == (code, event, mode, "")
     assert demo.PASSWORD not in line
     assert str(database.engine.url.password) not in line
-    accounts = {"demo": 437, "production": 0}[mode] if code == 0 else 0
+    accounts = {"demo": 441, "production": 0}[mode] if code == 0 else 0
     assert rows(database, "SELECT count(*) FROM account") == [(accounts,)]
 
 

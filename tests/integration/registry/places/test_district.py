@@ -126,7 +126,7 @@ def test_a_file_cannot_add_a_second_district(empty: Database) -> None:
 def test_a_demo_keeps_the_code_that_it_was_given(staffed: Database) -> None:
     name(staffed)
     seed_demo(staffed, mode="test")
-    assert set(parents(staffed).values()) == {None, "330106"}
+    assert set(parents(staffed).values()) == {None, "330106", "s02", "s03", "s04", "s05"}
     assert "140303" not in parents(staffed)
 
 
