@@ -270,7 +270,7 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
     `departments` are at most three departments that have completed similar reports; they are suggested once
     the system has learned from enough cases. `held_by` is the name of a colleague who is working on the
     report now, which the gateway adds. `city_urgency` is the urgency of the ticket, as the city's 12345
-    platform words it.
+    platform words it. `street_office` is that of the report's place, if the report may be given to it.
 
     `transcripts` are those of the report's recordings, oldest first. The suggestions use them as well as
     `text`, and `excerpt` stays empty until a person has written the report down.
@@ -283,6 +283,7 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
     similar: tuple[SimilarCase, ...] = ()
     held_by: str | None = None
     city_urgency: str | UnsetType = UNSET
+    street_office: str | UnsetType = UNSET
     transcripts: tuple[Transcript, ...] | UnsetType = UNSET
 
 

@@ -110,13 +110,14 @@ jsonb_set(d.remit, '{places}', (d.remit -> 'places') || (
     ) AS implied
 ))
 """
-_LOCAL_LEAD = f"SELECT code, name, {_REMIT} AS remit FROM departments AS d WHERE code = %(code)s"  # noqa: S608 - constants
+_LOCAL_LEADS = f"SELECT code, name, {_REMIT} AS remit FROM departments AS d"  # noqa: S608 - constants
+_LOCAL_LEAD = f"{_LOCAL_LEADS} WHERE code = %(code)s"
+_STREET_OFFICES = f"{_LOCAL_LEADS} WHERE remit ->> 'kind' = 'street' AND NOT removed ORDER BY code"
 _CATEGORIES = f"""
 SELECT {list_columns(categories)}, (
     SELECT coalesce(jsonb_agg(jsonb_build_object('code', d.code, 'name', d.name, 'remit', {_REMIT})), '[]')
     FROM departments AS d WHERE NOT d.removed
-    AND (d.remit -> 'categories' ? categories.code
-        OR (categories.street_leads AND d.remit ->> 'kind' = 'street'))
+    AND (d.remit -> 'categories' ? categories.code OR d.remit ->> 'kind' = 'street')
 ) AS local_leads
 FROM categories WHERE code = ANY(%(codes)s)
 """  # noqa: S608 - the model's names
@@ -190,7 +191,7 @@ class GridChanges(TableStore[tuple[date, str], GridChange], table=grid_change, u
 def load_categories_with_leads(connection: Connection, codes: Iterable[str]) -> dict[str, Category]:
     """Return categories by code, each with its local leads.
 
-    A local lead is a property company or street office that leads the category's cases in its own area.
+    A local lead is a property company or street office that may lead the category's cases in its own area.
     """
     found = direct.values(connection, Category, _CATEGORIES, {"codes": list(codes)})
     return {each.code: each for each in found}
@@ -202,6 +203,11 @@ def find_local_lead(uow: UnitOfWork, code: str | None) -> LocalLead | None:
     if found is None or found.remit is None:
         return None
     return direct.values(uow.connection, LocalLead, _LOCAL_LEAD, {"code": code})[0]
+
+
+def load_street_offices(connection: Connection) -> list[LocalLead]:
+    """Return the working street offices."""
+    return direct.values(connection, LocalLead, _STREET_OFFICES, {})
 
 
 def load_own_numbers(connection: Connection) -> dict[str, str]:

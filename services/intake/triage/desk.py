@@ -36,10 +36,10 @@ from services.intake.case.model.expressions import DANGER_RANK
 from services.intake.case.model.states import SIX_STEPS, State, Step
 from services.intake.case.queries.cases import MAX_PAGE_SIZE
 from services.intake.case.queries.views import build_excerpt, list_transcripts
-from services.intake.case.steps.local_leads import choose_lead
+from services.intake.case.steps.local_leads import choose_lead, find_street_office
 from services.intake.case.store import reads
 from services.intake.case.store.repository import WaitStore
-from services.intake.reference.repository import PlaceStore, load_categories_with_leads
+from services.intake.reference.repository import PlaceStore, load_categories_with_leads, load_street_offices
 from services.intake.suggestion.suggesting import MAX_SUGGESTIONS, Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import list_nearby_cases
@@ -88,6 +88,8 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
         suggestions = {case.case_id: _suggest_categories(suggester, case) for case in page}
         placed = _assume_mentions(connection, page)
         suggestions = _apply_local_leads(connection, placed, suggestions)
+        offices = load_street_offices(connection)
+        streets = {case.case_id: find_street_office(case, offices) for case in placed}
         likely: dict[UUID, str] = {
             case_id: ranked[0].category for case_id, ranked in suggestions.items() if ranked
         }
@@ -100,6 +102,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
             "departments": suggester.suggest_departments(_join_words(case)),
             "similar": similar[case.case_id],
             "city_urgency": urgencies.get(case.case_id) or msgspec.UNSET,
+            "street_office": streets[case.case_id] or msgspec.UNSET,
         }
         for case in page
     )

@@ -17,7 +17,9 @@ from services.registry.care.community.repository import Listings
 from services.registry.care.party import departures as party
 from services.registry.care.party.repository import Secretaries, Secretary
 from services.registry.committees import departures as committees
+from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.repository import DepartmentStore, lock_definitions
+from services.registry.places.organisation.street_offices import follow_streets
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference.draft import Draft
 from services.registry.reorganisation import repository, transfers
@@ -100,3 +102,11 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     transfers.transfer_institutions(uow.connection, outcome.tree)
     for department in redraw_remits(list(uow.store(DepartmentStore).load_all().values()), outcome.tree):
         Draft(uow, outcome.tree.on).save_department(department)
+    draft, going_on = (
+        Draft(uow, outcome.tree.on),
+        (each for each in outcome.tree.changed.values() if not each.valid_to),
+    )
+    departments = draft.list_definitions(Department)
+    draft.save_departments(
+        follow_streets(going_on, outcome.tree.before, departments, draft.list_district_wide())
+    )

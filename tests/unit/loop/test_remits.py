@@ -15,7 +15,7 @@ from contracts.registry.remits import Remit, RemitKind
 from contracts.vocabulary import Kind, Urgency
 from services.dispatch.responsibility import repository as matrix
 from services.intake.case.access.disclosure import find_department_disclosure, hide_unreadable
-from services.intake.case.steps.local_leads import choose_lead
+from services.intake.case.steps.local_leads import choose_lead, find_street_office, may_lead
 from services.intake.reference.repository import CategoryStore, DepartmentStore, PlaceStore
 from services.intake.reference.values import Department, LocalLead
 from tests.unit.loop.loop import (
@@ -198,3 +198,16 @@ def test_the_street_office_of_the_place_leads_what_a_remit_could_give_it(of_case
     category = loop.services["intake"].tables[CategoryStore][CATEGORY]
     category = replace(category, **{"street_leads": True, "local_leads": (STREET,)} | of_category)
     assert choose_lead(loop.case.with_changes(**of_case), category) == lead
+
+
+@pytest.mark.parametrize(
+    ("of_case", "may"), [({}, True), ({"community": "c09"}, False), ({"text": "找了街道三次都没人管"}, False)]
+)
+def test_a_dispatcher_may_give_a_bureaus_category_to_the_street_of_the_place(of_case, may):
+    loop = estate()
+    case, category = (
+        loop.case.with_changes(**of_case),
+        loop.services["intake"].tables[CategoryStore][CATEGORY],
+    )
+    assert may_lead(STREET, case, category) is may
+    assert find_street_office(case, [STREET]) == (COMPANY if may else None)

@@ -48,13 +48,23 @@ def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> 
 def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
     """Return whether a property company or street office may lead a case of this category.
 
-    The case must be within its remit, and safe to show to it.
+    The case must be within its remit, and safe to show to it. A street office may be given any category.
     """
     return (
-        covers(local, case)
-        and _is_given(local, category)
+        _may_show(local, case)
+        and (local.remit.kind is RemitKind.STREET or _is_given(local, category))
         and local.remit.kind.may_lead(category.traits, category.urgency)
-        and not (case.confidential or case.danger.is_active or is_blamed(local, _list_texts(case)))
+    )
+
+
+def find_street_office(case: Case, offices: Iterable[LocalLead]) -> str | None:
+    """Return the street office of a case's place, if the case is safe to show to it."""
+    return next((each.code for each in offices if _may_show(each, case)), None)
+
+
+def _may_show(local: LocalLead, case: Case) -> bool:
+    return covers(local, case) and not (
+        case.confidential or case.danger.is_active or is_blamed(local, _list_texts(case))
     )
 
 

@@ -14,6 +14,7 @@ from chassis.refusal import Invalid
 from chassis.yielding import iter_yielding
 from contracts.registry.events import Tier
 from contracts.registry.views.reference import ReferenceChange, ReferenceKind
+from services.registry.hooks import COUNT_OFFICERS
 from services.registry.places.calendar.repository import WorkingHoursStore
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
@@ -21,6 +22,7 @@ from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.numbers import check_numbers
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.purposes import check_purposes
+from services.registry.places.organisation.street_offices import follow_streets
 from services.registry.places.organisation.version import (
     ALWAYS,
     KINDS,
@@ -88,7 +90,16 @@ class Draft:
         new = self._add_consequences(list(self._iter_new_versions(named)), {each.code for each in named})
         self._check_renamed([each.definition for each in new if isinstance(each.definition, Place)])
         self._check_numbers([each.definition for each in new])
-        return self._validate_and_store(new)
+        return self._validate_and_store([*new, *self._iter_offices(new)])
+
+    def list_district_wide(self) -> set[str]:
+        """Return the departments that cannot become local: those that lead a category or supervise."""
+        categories, departments = self.list_definitions(Category), self.list_definitions(Department)
+        return {
+            each.department
+            for each in categories.values()
+            if each.department and (each.valid_to is None or self._on < each.valid_to)
+        } | {each.remit.supervisor for each in departments.values() if each.remit}
 
     def save_district(self, district: Place) -> None:
         """Store the district's place. This is the only way to change a place's code.
@@ -139,6 +150,20 @@ class Draft:
             version = self._build_version(each, self._on)
             versions[version.key] = version
         return list(versions.values())
+
+    def _iter_offices(self, new: list[Version]) -> Iterator[Version]:
+        """Yield the versions of the offices that follow their streets. Raises: InvalidReference."""
+        places = (each.definition for each in new if isinstance(each.definition, Place))
+        streets = [each for each in places if each.tier is Tier.STREET]
+        if not streets:
+            return
+        known = self.list_definitions(Place), self.list_definitions(Department)
+        for office in follow_streets(streets, *known, self.list_district_wide()):
+            counts = (count(office.code, self._uow) for count in COUNT_OFFICERS.collect())
+            if office.removed and (staff := sum(counts)):
+                error = ReferenceDataError(office.name_zh, "department_has_staff", count=staff)
+                raise InvalidReference.from_error(error)
+            yield self._build_version(office, max(self._on, self._today))
 
     def _validate_and_store(self, new: list[Version]) -> list[ReferenceChange]:
         """Check the new versions against all others, store them, and publish those that are in force."""

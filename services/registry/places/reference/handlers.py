@@ -73,15 +73,7 @@ _NAMED = (Tier.STREET, Tier.COMMUNITY, Tier.GRID)
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a place. Raises: Forbidden, Invalid, InvalidReference."""
     draft = _start_draft(uow, command.on)
-    changed = _save_place(command, draft, draft.list_definitions(Place), uow)
-    if command.tier is Tier.STREET:
-        unit_files.give_streets_to_offices([changed.code], uow, on=command.on)
-    return changed
-
-
-def _save_place(
-    command: asks.DefinePlace, draft: Draft, places: Mapping[str, Place], uow: UnitOfWork
-) -> ReferenceChange:
+    places = draft.list_definitions(Place)
     tree = Tree(places, command.on)
     if command.code is None:
         with _convert_errors():
@@ -261,8 +253,6 @@ def _load_table(
     except InvalidReference as refusal:
         rows = {key: row for each, row in found for key in (getattr(each, "name_zh", ""), each.code)}
         raise refusal.add_row(rows.get(str(refusal.fields["item"]))) from None
-    streets = [each.code for each, _ in found if isinstance(each, Place) and each.tier is Tier.STREET]
-    items += tuple(unit_files.give_streets_to_offices(streets, uow, on=on))
     unused = () if has_codes(table) else communities.list_unused_columns(table)
     return Loaded(items, replace(NOTHING, unused_columns=unused))
 

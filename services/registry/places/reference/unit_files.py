@@ -1,7 +1,4 @@
-"""Stores what a list of units adds and changes, and gives street offices their streets."""
-
-from collections.abc import Collection
-from datetime import date
+"""Stores what a list of units adds and changes."""
 
 from msgspec.structs import replace
 
@@ -11,12 +8,10 @@ from chassis.refusal import Invalid
 from chassis.tables.reader import Table
 from contracts.registry.commands.reference import LoadReference
 from contracts.registry.events import Tier
-from contracts.registry.remits import RemitKind
-from contracts.registry.views.reference import ReferenceChange, ReferenceSheet
+from contracts.registry.views.reference import ReferenceSheet
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import UNITS, Place
-from services.registry.places.organisation.street_offices import list_own_streets
 from services.registry.places.reference import units
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.loaded import NOTHING, Loaded
@@ -35,13 +30,11 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
         for each in draft.list_definitions(Category).values()
         if each.valid_to is None or on < each.valid_to
     ]
-    leads = {each.department for each in categories}
-    supervisors = {each.remit.supervisor for each in departments.values() if each.remit}
     known = units.Known(
         departments,
         places=[each for each in places if each.tier in UNITS and each.exists_on(on)],
         district_name=next((each.name_zh for each in places if each.tier is Tier.DISTRICT), ""),
-        district_wide={*filter(None, leads), *supervisors},
+        district_wide=draft.list_district_wide(),
     )
     chosen = command.units.same if command.units else {}
     plan = units.plan_units(table, known, chosen)
@@ -56,17 +49,3 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
 
 
 SHEET = SheetKind(ReferenceSheet.UNITS, units.LAYOUT, units.fits, load)
-
-
-def give_streets_to_offices(codes: Collection[str], uow: UnitOfWork, *, on: date) -> list[ReferenceChange]:
-    """Give each of these streets to the office of its name, if that has no place yet."""
-    if not codes:
-        return []
-    draft = Draft(uow, max(on, to_local_day(uow.now)))
-    streets = [each for each in draft.list_definitions(Place).values() if each.code in codes]
-    return draft.save_departments(
-        replace(each, remit=replace(remit, places=own))
-        for each in draft.list_definitions(Department).values()
-        if (remit := each.remit) and remit.kind is RemitKind.STREET and not (remit.places or each.removed)
-        if (own := list_own_streets(each.name_zh, streets))
-    )

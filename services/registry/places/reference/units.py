@@ -16,7 +16,7 @@ from chassis.tables.own_numbers import is_own_number, normalise_own_number
 from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_name
 from contracts.registry.events import Tier
-from contracts.registry.remits import Remit, RemitKind
+from contracts.registry.remits import RemitKind
 from contracts.registry.views.units import SkipReason, UnitRow, UnitVerdict
 from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
 from services.registry.places.organisation.department_codes import make_code
@@ -31,7 +31,7 @@ from services.registry.places.organisation.names import (
     parse_community_unit,
 )
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.street_offices import list_own_streets
+from services.registry.places.organisation.street_offices import NEW_REMIT, list_offices, list_own_streets
 from services.wording import is_printable_line
 
 _UNIT = ("单位", "部门", "机构", "处置单位", "处置部门", "承办单位", "承办部门", "责任单位")
@@ -56,7 +56,7 @@ _OF_OTHER_LISTS = re.compile(
 )
 _LOST = re.compile(r"[?\ufffd]|^#")
 _BRACKET = re.compile(r"(?<=.)（.*")
-_CENTRE, _COMMUNITIES, _SANDBOX = "DDC", "COM", "SBX"
+_COMMUNITIES, _SANDBOX = "COM", "SBX"
 
 
 class Known(NamedTuple):
@@ -67,6 +67,11 @@ class Known(NamedTuple):
     places: Sequence[Place]
     district_name: str = ""
     district_wide: Collection[str] = ()
+
+    @property
+    def streets(self) -> list[Place]:
+        """The streets among the places."""
+        return [each for each in self.places if each.tier is Tier.STREET]
 
 
 class UnitPlan(NamedTuple):
@@ -299,15 +304,19 @@ def _match_chosen(
 
 
 def _match(units: list[_Unit], known: Known, chosen: Mapping[str, int | None]) -> dict[int, Department]:
-    """Return the department that each unit is, by its position: as chosen, or by number, name, usual name."""
+    """Return the department that each unit is, by its position: as chosen, or by number, name or street."""
 
     def has_name(unit: _Unit, each: Department) -> bool:
         return compact(each.name_zh) in map(compact, [unit.name] if unit.street else unit.spellings)
+
+    def has_street(unit: _Unit, each: Department) -> bool:
+        return any(list_offices(street, [each]) for street in own[unit.rows[0]] or ())
 
     def has_usual_name(unit: _Unit, each: Department) -> bool:
         return not keys[each.code].isdisjoint(usual[unit.rows[0]])
 
     free = {code: each for code, each in known.departments.items() if code not in (_SANDBOX, *chosen)}
+    own = {unit.rows[0]: list_own_streets(unit.name, known.streets) for unit in units}
     usual = {
         unit.rows[0]: {
             make_name_key(name, known.district_name) for name in ([unit.name] if unit.street else unit.names)
@@ -319,7 +328,7 @@ def _match(units: list[_Unit], known: Known, chosen: Mapping[str, int | None]) -
         for code, each in free.items()
     }
     found = _match_chosen(units, known, chosen)
-    for test in (_has_number, has_name, has_usual_name):
+    for test in (_has_number, has_name, has_street, has_usual_name):
         for at, unit in enumerate(units):
             if at in found:
                 continue
@@ -359,11 +368,11 @@ def _add_remit(
     new: Department, unit: _Unit, departments: Mapping[str, Department], known: Known
 ) -> Department:
     """Give a street office without places its street. Raises: _UnknownSupervisorError."""
-    streets = [each for each in known.places if each.tier is Tier.STREET]
+    streets = known.streets
     own = list_own_streets(unit.name, streets)
     if own is None or new.code in known.district_wide:
         return new
-    remit = new.remit or Remit(kind=RemitKind.STREET, supervisor=_CENTRE, places=(), categories=())
+    remit = new.remit or NEW_REMIT
     if unit.supervisor:
         bureau = find_department(unit.supervisor, departments.values())
         if bureau is None or not _is_bureau(bureau) or list_own_streets(bureau.name_zh, streets) is not None:

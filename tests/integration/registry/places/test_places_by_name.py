@@ -178,6 +178,26 @@ def test_a_street_is_added_renamed_and_removed_once_its_communities_have_moved(e
     assert code not in names(empty)
 
 
+def offices(database):
+    found = rows(
+        database, "SELECT name_zh, remit -> 'places' FROM department WHERE remit ? 'kind' AND NOT removed"
+    )
+    return dict(map(tuple, found))
+
+
+def test_every_street_has_an_office_that_follows_it_and_that_a_list_of_units_finds(empty):
+    run(empty, LIST)
+    code = do(empty, DefinePlace, on=TODAY, tier=Tier.STREET, name_zh="北山乡").code
+    assert offices(empty) == {"城关街道办事处": ["s01"], "北山乡人民政府": [code]}
+    do(empty, DefinePlace, code=code, on=TODAY, name_zh="北山街道")
+    assert offices(empty)["北山街道办事处"] == [code]
+    do(empty, RemovePlace, code=code)
+    assert offices(empty) == {"城关街道办事处": ["s01"]}
+    run(empty, "单位名称\n河东区城关街道办\n南湖镇\n".encode())
+    code = do(empty, DefinePlace, on=TODAY, tier=Tier.STREET, name_zh="南湖镇").code
+    assert offices(empty) == {"河东区城关街道办": ["s01"], "南湖镇": [code]}
+
+
 def test_namesakes_are_shown_with_their_streets_and_never_share_one(empty):
     villages = ("北山镇,王村,410102100200", "北山镇,李村,410102100201", "南湖乡,王村,410102200200")
     run(empty, "\n河东区,".join(("县（区）,镇（街道）,村（社区）,统计用区划代码", *villages)).encode())

@@ -10,6 +10,8 @@ from chassis.context import Context
 from chassis.data.migrate import migrate
 from contracts import envelope
 from contracts.registry.events import DepartmentDefined, PlaceDefined
+from services.registry.places.organisation.department import check_departments
+from services.registry.places.organisation.repository import list_all_departments
 from services.registry.places.organisation.version import check_versions
 from services.registry.places.organisation.version_repository import list_versions, load_current_definitions
 from tests.support.messages import sent
@@ -30,6 +32,10 @@ OFFICE = """
 INSERT INTO department (code, name_zh, name_en, former, remit, emitted)
 VALUES (:code, :code, '-', '', :remit, 1)
 """
+PLANNED_CATEGORY = """
+INSERT INTO reference_version (kind, code, since, definition, by)
+VALUES ('category', '01', '2999-01-01', :definition, 'operator')
+"""
 VERSION = """
 INSERT INTO reference_version (kind, code, since, definition, by, number)
 SELECT 'place', code, :since, (to_jsonb(place) - 'emitted') || CAST(:changes AS jsonb), 'operator', :number
@@ -38,9 +44,14 @@ FROM place WHERE code = :code
 
 
 @pytest.fixture
-def upgraded(databases):
+def url(databases):
     name = "test_registry_earlier_streets"
-    url = databases.copy("template1", name, owner="registry")
+    yield databases.copy("template1", name, owner="registry")
+    databases.drop(name)
+
+
+@pytest.fixture
+def upgraded(url):
     migrate(url, MIGRATIONS, to="0108")
     database = patient_database(url, source="registry", pool_size=2)
     with database.engine.begin() as connection:
@@ -56,10 +67,9 @@ def upgraded(databases):
         ):
             version = {"code": code, "since": since, "changes": json.dumps(changes), "number": number}
             connection.execute(sa.text(VERSION), version)
-    migrate(url, MIGRATIONS)
+    migrate(url, MIGRATIONS, to="0109")
     yield database
     database.close()
-    databases.drop(name)
 
 
 def test_labels_and_offices_become_streets_in_the_tree_its_versions_and_its_events(upgraded):
@@ -89,3 +99,20 @@ def test_labels_and_offices_become_streets_in_the_tree_its_versions_and_its_even
     assert told == [places[each.code].to_event() for each in told]
     assert (of_office.subject, of_office.sequence) == ("department:ALL", 2)
     assert envelope.decode_data(of_office.data, DepartmentDefined) == present.departments["ALL"].to_event()
+
+
+@pytest.mark.parametrize(
+    ("street_leads", "added"), [(False, {"城关街道办事处": ("s01",), "新城街道办事处": ("s04",)}), (True, {})]
+)
+def test_streets_get_offices_unless_cases_would_go_to_them_unasked(url, upgraded, street_leads, added):
+    planned = {"code": "01", "name_zh": "-", "name_en": "-", "street_leads": street_leads}
+    with upgraded.engine.begin() as connection:
+        connection.execute(sa.text("DELETE FROM outbox"))
+        connection.execute(sa.text(PLANNED_CATEGORY), {"definition": json.dumps(planned)})
+    migrate(url, MIGRATIONS)
+    with upgraded.writing(Context.for_system()) as uow:
+        new = [each for each in list_all_departments(uow.connection) if each.code not in ("ALL", "PART")]
+    check_departments(new)
+    assert {each.name_zh: each.remit.places for each in new} == added
+    told = [envelope.decode_data(each.data, DepartmentDefined) for each in sent(upgraded)]
+    assert told == [each.to_event() for each in new]

@@ -43,6 +43,10 @@ const { queue, decisions } = useTriage()
       {{ t.ledBy(decisions.lead.name) }}
       <KeyCap of="l" />
     </button>
+    <button v-else-if="choices.streetOffice" type="button" class="button plain" @click="choices.toggleStreetOffice">
+      {{ t.giveTo(choices.streetOffice.name) }}
+      <KeyCap of="p" />
+    </button>
     <button v-if="queue.ticked.length > 1" type="button" class="button plain" @click="choices.startMerge">
       {{ t.mergeSelected }}
       <KeyCap of="m" />

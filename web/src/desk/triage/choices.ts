@@ -3,6 +3,7 @@ import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { procedureOf } from '../../district/procedures/procedureOf'
 import { useKeys } from '../../ui/keys'
+import { named } from '../../words/words'
 import { useTriage } from './state'
 import { t } from './words'
 
@@ -51,6 +52,19 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     if (suggestion) classify(suggestion.category)
   }
 
+  /** The street office that all the reports to be decided can go to. */
+  const streetOffice = computed(() => {
+    const key = report.value?.street_office
+    if (key && decisions.targets.every(each => each.street_office === key))
+      return { key, name: named(queue.names, key) }
+    return undefined
+  })
+
+  function toggleStreetOffice(): void {
+    const office = streetOffice.value
+    if (office) decisions.lead = decisions.lead?.key === office.key ? undefined : office
+  }
+
   function startMerge(): void {
     if (decisions.targets.length > 1) merge.previewedReports = decisions.targets
     else if (merge.similarCases.length) void merge.intoSimilar()
@@ -67,6 +81,9 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     { keys: ['s'], name: () => t.split, handler: () => openDialog('split', canSplit.value) },
     { keys: ['l'], name: () => t.chooseLead, handler: () => openDialog('lead') },
   ])
+  useKeys(() =>
+    streetOffice.value ? [{ keys: ['p'], name: () => t.toStreetOffice, handler: toggleStreetOffice }] : [],
+  )
 
   return proxyRefs({
     suggestions,
@@ -79,5 +96,7 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     classify,
     openDialog,
     startMerge,
+    streetOffice,
+    toggleStreetOffice,
   })
 }

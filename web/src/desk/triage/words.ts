@@ -87,6 +87,8 @@ const zh = {
   intoMain: (n: number, number: string): string => `将${n}件并入主案${number}`,
   makeMain: '设为主案',
 
+  toStreetOffice: '交给属地街道（镇）',
+  giveTo: (unit: string) => `交给${unit}`,
   chooseLead: '指定主办部门',
   likelyLead: '办过类似案件',
   usualLead: '按类别确定',
@@ -184,6 +186,8 @@ const en: typeof zh = {
   intoMain: (n, number) => `Merge ${n} into the main case ${number}`,
   makeMain: 'Make it the main case',
 
+  toStreetOffice: 'Give it to the street office of its place',
+  giveTo: unit => `Give to ${unit}`,
   chooseLead: 'Choose the lead department',
   likelyLead: 'Has handled similar cases',
   usualLead: 'That of the category',
