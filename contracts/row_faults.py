@@ -44,6 +44,7 @@ COLUMNS = {
     "purposes": Text("purposes", "专门用途"),
     "flags": Text("properties", "属性"),
     "resembles": Text("standard category", "参照的标准类别"),
+    "street": Text("street or town", "街道（镇）"),
     "street_leads": Text("led by the street office", "属地街道主办"),
     "new_meaning": Text("new meaning", "改作他用"),
     "small": Text("settled on the spot", "可当场办结"),
@@ -318,8 +319,8 @@ REASONS = {
         "names no building; write it as 幸福小区3号楼2单元101", "缺少楼号，请写成“幸福小区3号楼2单元101”"
     ),
     "street_needed": Text(
-        "is the name of several communities; write the street or town before it",
-        "有几个社区（村）都叫这个名称，请在前面写上街道或乡镇，如“北山镇王家村”",
+        "is the name of several communities; fill in a column 镇（街道）",
+        "有几个社区（村）都叫这个名称，请在“镇（街道）”一列写明是哪一个",
     ),
     "community_needed": Text(
         "is needed to tell where this home is; add it in a column 社区",

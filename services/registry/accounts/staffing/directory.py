@@ -1,4 +1,4 @@
-"""Finds communities, grids and departments by the names that people write. Pure."""
+"""Finds streets, communities, grids and departments by the names that people write. Pure."""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -10,11 +10,15 @@ from contracts.registry.events import Tier
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.department_names import find_department
-from services.registry.places.organisation.names import PlaceNames, parse_community_unit
+from services.registry.places.organisation.names import PlaceNames, find_streets, parse_community_unit
 from services.registry.places.organisation.place import Place
+from services.registry.places.organisation.street_offices import list_offices, list_own_streets
 
 _OF_THE_SERVICE_CENTRE = re.compile(r"(党群|便民)?服务(中心|站)$")
 _CENTRE = re.compile(r"(指导|指挥|调度|^区)中心$|^(?!.*(社区|街道)).*(网格|综治|治理|城运|城市运行).*中心$")
+_ABOVE_STREETS = re.compile(r"(?!.*(社区|街道|[镇乡])).{0,6}[区县市]")
+_A_STREET = re.compile(r".+?(街道|[镇乡])")
+_PART_OF_AN_OFFICE = re.compile(r".*(办公室|办|办事处|政府|机关|科|党委|党工委)|(?!.*卫生).*中心|")
 
 
 class Directory:
@@ -23,6 +27,7 @@ class Directory:
     def __init__(self, places: Iterable[Place], departments: Iterable[Department]) -> None:
         self._places, self._departments = list(places), list(departments)
         self._names = PlaceNames(self._places)
+        self._streets = [each for each in self._places if each.tier is Tier.STREET]
         self._street = ""
 
     def narrow(self, street: str) -> Directory:
@@ -30,6 +35,49 @@ class Directory:
         narrower = copy(self)
         narrower._street = street  # noqa: SLF001 - a copy of itself
         return narrower
+
+    def split_street(self, text: str) -> tuple[str, str]:
+        """Split a text such as `青石镇党政办` into a known street's name, if any, and the rest."""
+        plain = compact(text)
+        named = (each.name_zh for each in self._streets if each.name_zh in plain)
+        street = max(named, key=len, default="")
+        return street, plain.partition(street)[2] if street else text
+
+    def is_in_street(self, *, community: str, unit: str) -> bool:
+        """Return whether somebody works for a street or in one, rather than for the district."""
+        if self.split_street(unit)[0]:
+            found = self.find_department(unit)
+            return found is None or any(list_offices(each.code, [found]) for each in self._streets)
+        if unit and (self.find_department(unit) or (self.is_centre(unit) and _ABOVE_STREETS.match(unit))):
+            return False
+        above = {each.parent for each in self._names.find_communities(community or unit)}
+        return bool(
+            any(each.code in above for each in self._streets)
+            or find_streets(self._street, self._streets)
+            or _A_STREET.fullmatch(self._street)
+        )
+
+    def is_part_of_office(self, unit: str) -> bool:
+        """Return whether a unit is a street's office or a part of one, as 党政办 is and a school is not."""
+        rest = self.split_street(unit)[1]
+        is_community = self._names.find_communities(_OF_THE_SERVICE_CENTRE.sub("", rest))
+        return not is_community and _PART_OF_AN_OFFICE.fullmatch(rest) is not None
+
+    def get_office(self, community: str) -> Department:
+        """Return the office of the named street, a community's street, or the only one. Raises: RowError."""
+        if self._street:
+            found = find_streets(self._street, self._streets)
+        elif community:
+            found = [each for each in self._streets if each.code == self.get_community(community).parent]
+        else:
+            found = self._streets
+        if len(found) != 1 and not self._street:
+            raise RowError("street_missing")
+        if len(found) != 1:
+            raise RowError("unknown_street", given=self._street)
+        if offices := list_offices(found[0].code, self._departments):
+            return offices[0]
+        return self.get_department(found[0].name_zh)
 
     def get_community(self, text: str) -> Place:
         """Return the community of this name. Raises: RowError."""
@@ -47,6 +95,13 @@ class Directory:
         known = [each for each in self._places if each.tier is Tier.GRID and code in {None, each.parent}]
         found = self._names.keep_in_street(self._names.find_grids(text, community=code), self._street)
         return _require_one(found, text, known, unknown="unknown_grid")
+
+    def get_only_grid(self, community: Place | None) -> Place:
+        """Return the grid of a community that has just one. Raises: RowError."""
+        grids = [each for each in self._places if community and each.parent == community.code]
+        if len(grids) != 1:
+            raise RowError("grid_missing")
+        return grids[0]
 
     def get_department(self, text: str) -> Department:
         """Return the department of this name, also as `区城管局`. Raises: RowError."""
@@ -67,7 +122,9 @@ class Directory:
 
     def find_department(self, text: str) -> Department | None:
         """Return the department of this name, if there is one."""
-        return find_department(text, self._departments)
+        streets = list_own_streets(text, self._streets) or ()
+        offices = (each for street in streets for each in list_offices(street, self._departments))
+        return find_department(text, self._departments) or next(offices, None)
 
 
 def _require_one(found: Sequence[Place], text: str, known: Sequence[Place], *, unknown: str) -> Place:

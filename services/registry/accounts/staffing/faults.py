@@ -47,6 +47,14 @@ REASONS = {
         "There is no community “{given}”; write its name as on record, such as {like}, or add it first.",
         "没有“{given}”这个社区；请按登记的名称填写，如{like}，或先添加这个社区。",
     ),
+    "street_missing": Text(
+        "This post belongs to a street or town; fill in its name.",
+        "这个岗位要填写街道（镇），请在“街道”或“单位”一列写上名称。",
+    ),
+    "unknown_street": Text(
+        "There is no street or town “{given}”; write its name as on record, or add it first.",
+        "没有“{given}”这个街道（镇）；请按登记的名称填写，或先添加这个街道（镇）。",
+    ),
     "grid_missing": Text(
         "A grid worker needs a grid; fill in its name.", "网格员要填写网格，请补上网格名称。"
     ),

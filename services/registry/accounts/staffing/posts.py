@@ -39,20 +39,55 @@ _AT_THE_CENTRE = (Role.DISPATCHER, Role.HOTLINE, Role.ARCHIVIST, Role.INSPECTOR,
 _CENTRE_POSTS = "、".join(WORDS[role][0] for role in _AT_THE_CENTRE)
 _ROLES = {word: role for role, words in WORDS.items() for word in (*words, role.replace("_", ""))}
 # Titles that say what somebody does only together with where they work.
-_LEADERS = frozenset({"主任", "书记", "党委书记", "党支部书记", "党总支书记", "委员", "负责人"})
+_LEADERS = frozenset(
+    {"主任", "书记", "党委书记", "党支部书记", "党总支书记", "支部书记", "支书", "第一书记", "委员", "负责人"}
+)
 _STAFF = frozenset(
     {"工作人员", "经办人", "经办", "联络员", "办事员", "干事", "科员", "科长", "股长", "局长", "所长", "队长"}
+    | {"干部", "文书"}
 )
 # Departments and utilities have too many trades to list: 维修工, 抄表员, 工程师, 站长.
 _TRADE = re.compile(r".+[工员师长警]|.*(主任|经理|主管|助理|专干|司机|会计|客服)")
 _BETWEEN = re.compile(r"[、,;/+]|兼(?!职)任?")
 _BESIDE = re.compile(r"\([^)]*\)|[专兼]职|副|12345|_")
 _OF_THE_CENTRE = re.compile(r"^区?(指挥中心|指导中心|中心)|^区|^社区")
+_OF_A_STREET = re.compile(r"街道(办事处|办(?!事))?|乡镇|镇街|(镇|乡(?!村))(人民)?(政府)?|包村")
+_OF_A_VILLAGE = re.compile(r"驻?村(民委员会|委会|两委)?")
 
 
 def parse_roles(text: str, *, in_department: bool) -> tuple[Role, ...]:
     """Return the roles in a cell such as `社区副主任兼网格长`. Raises: RowError."""
     return tuple(dict.fromkeys(_parse_role(post, in_department=in_department) for post in _split_posts(text)))
+
+
+def is_local_post(text: str) -> bool:
+    """Return whether a post is a street's or a village's, as `镇经办人` is. Raises: RowError."""
+    return any(_OF_A_STREET.match(post) or _OF_A_VILLAGE.match(post) for post in _split_posts(text))
+
+
+def parse_local_roles(text: str, *, in_community: bool) -> tuple[Role, ...]:
+    """Return the roles of somebody in a street: `DEPARTMENT` for its office, and never one of the centre.
+
+    Raises: RowError.
+    """
+    return tuple(
+        dict.fromkeys(_parse_local_role(post, in_community=in_community) for post in _split_posts(text))
+    )
+
+
+def _parse_local_role(post: str, *, in_community: bool) -> Role:
+    of_street, of_village = _OF_A_STREET.match(post), _OF_A_VILLAGE.match(post)
+    title = post[prefix.end() :] if (prefix := of_street or of_village) else post
+    named = _find_named_role(title)
+    if named in (Role.GRID_WORKER, Role.COMMITTEE):
+        return named
+    if of_street:
+        return Role.DEPARTMENT
+    if not (in_community or of_village or post.startswith("社区")):
+        return Role.DEPARTMENT if named else _parse_role(post, in_department=True)
+    if title in ("", "长"):
+        return Role.COMMITTEE
+    return Role.CLERK if named else _parse_role(title, in_department=False)
 
 
 def parse_centre_roles(text: str) -> tuple[Role, ...]:

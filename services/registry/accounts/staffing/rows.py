@@ -17,11 +17,13 @@ from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
 from services.registry.accounts.staffing.posts import (
     has_title,
+    is_local_post,
     parse_centre_roles,
+    parse_local_roles,
     parse_roles,
     parse_roles_without_unit,
 )
-from services.registry.places.organisation.names import STREET_HEADINGS
+from services.registry.places.organisation.names import STREET_HEADINGS, VILLAGE_HEADINGS
 from services.registry.residents.imports.presence import NOTES
 from services.wording import is_printable_line
 
@@ -30,7 +32,7 @@ LAYOUT = Layout(
         "name": ("姓名", "名字", "人员姓名", "工作人员", "工作人员姓名"),
         "post": ("岗位", "角色", "岗位名称", "工作岗位", "职务", "职位", "role"),
         "street": STREET_HEADINGS,
-        "community": ("社区", "所在社区", "所属社区", "社区名称", "村", "村居", "村名称", "所在村", "所属村"),
+        "community": ("社区", "所在社区", "所属社区", "社区名称", *VILLAGE_HEADINGS),
         "grid": ("网格", "所在网格", "所属网格", "负责网格", "责任网格", "网格名称"),
         "department": ("部门", "所在部门", "所属部门", "部门名称"),
         "unit": (
@@ -88,8 +90,7 @@ def parse_row(line: Line, directory: Directory) -> StaffRow:
     if line.differing:
         raise RowError("columns_differ", given=LAYOUT.get_heading(min(line.differing)))
     name = _validate_name(read_name(line))
-    nearby = directory.narrow(_read_cell(line, "street"))
-    appointments = tuple(dict.fromkeys(_parse_appointments(line, nearby)))
+    appointments = tuple(dict.fromkeys(_parse_appointments(line, directory)))
     login, email = (
         _restore_digits(_read_cell(line, "login")).lower(),
         compact(_read_cell(line, "email")).lower(),
@@ -148,25 +149,51 @@ def _parse_appointments(line: Line, directory: Directory) -> Iterator[Appointmen
     community, grid, department, unit = (
         _read_cell(line, column) for column in ("community", "grid", "department", "unit")
     )
-    post = _read_cell(line, "post")
-    for role in _parse_roles(post, directory, community=community, department=department, unit=unit):
+    employer = department or unit
+    street, post = directory.split_street(_read_cell(line, "post"))
+    # 青石镇调度员 is a 镇调度员.
+    post = f"镇{post}" if street else post
+    directory = directory.narrow(_read_cell(line, "street") or directory.split_street(employer)[0] or street)
+    is_local = directory.is_in_street(community=community, unit=employer) or (
+        is_local_post(post) and not directory.find_department(employer)
+    )
+    if is_local:
+        unit = "" if community else _read_local_unit(employer, directory)
+        roles = parse_local_roles(post, in_community=bool(community or unit))
+    else:
+        roles = _parse_roles(post, directory, community=community, department=department, unit=unit)
+    for role in roles:
         if role is Role.GRID_WORKER:
             yield from _parse_grid_appointments(grid, community, unit, directory)
         elif role in (Role.CLERK, Role.COMMITTEE):
             for each in _split_names(community or unit, missing="community_missing"):
                 yield Appointment(roles=(role,), community=_find_community(each, directory))
-        elif role is Role.DEPARTMENT:
-            if not (department or unit):
-                raise RowError("department_missing")
-            yield Appointment(roles=(role,), department=directory.get_department(department or unit).code)
-        else:
+        elif role is not Role.DEPARTMENT:
             yield Appointment(roles=(role,))
+        elif employer or is_local:
+            found = (
+                directory.get_office(community or unit) if is_local else directory.get_department(employer)
+            )
+            yield Appointment(roles=(role,), department=found.code)
+        else:
+            raise RowError("department_missing")
+
+
+def _read_local_unit(unit: str, directory: Directory) -> str:
+    """Return a unit in a street if it names communities, or nothing for the office. Raises: RowError."""
+    if directory.is_part_of_office(unit) or directory.find_department(unit):
+        return ""
+    for each in _split_names(unit, missing="community_missing"):
+        _require_community(each, directory)
+    return unit
 
 
 def _parse_roles(
     post: str, directory: Directory, *, community: str, department: str, unit: str
 ) -> tuple[Role, ...]:
     """Parse the roles of a post. The role of a job title depends on the unit. Raises: RowError."""
+    if directory.split_street(department or unit)[0]:
+        return parse_local_roles(post, in_community=False)
     if community:
         return parse_roles(post, in_department=False)
     if not (department or unit):
@@ -203,8 +230,8 @@ def _parse_grid_appointments(
     if within is None and unit:
         with suppress(RowError):
             within, unit = directory.get_community(unit), ""
-    for each in _split_names(grids or unit, missing="grid_missing"):
-        found = directory.get_grid(each, within)
+    named = _split_names(grids or unit, missing="grid_missing") if grids or unit else []
+    for found in [directory.get_grid(each, within) for each in named] or [directory.get_only_grid(within)]:
         yield Appointment(roles=(Role.GRID_WORKER,), community=found.parent, grid=found.code)
 
 

@@ -2,12 +2,23 @@
 
 from chassis.tables.heading import Layout
 from contracts.registry.views.people import ImportKind
+from services.registry.places.organisation.names import STREET_HEADINGS, VILLAGE_HEADINGS
 from services.registry.residents.imports.facts import FACT_COLUMNS
 from services.registry.residents.imports.presence import NOTES
 
 # The columns that say where a home is, from the largest place to the smallest.
 ADDRESS = {
-    "community": ("社区", "社区名称", "所属社区", "所在社区", "居委会", "村社区", "社区居委会"),
+    "street": STREET_HEADINGS,
+    "community": (
+        "社区",
+        "社区名称",
+        "所属社区",
+        "所在社区",
+        "居委会",
+        "村社区",
+        "社区居委会",
+        *VILLAGE_HEADINGS,
+    ),
     "grid": ("网格", "网格名称", "所属网格", "所在网格", "网格号", "网格编号"),
     "estate": (
         "小区",

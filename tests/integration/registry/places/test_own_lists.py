@@ -132,7 +132,7 @@ def test_a_street_office_has_its_street_whichever_list_comes_first(staffed, shee
 
 
 def test_communities_without_grids_get_one_each_and_keep_their_codes(staffed):
-    assert len(load(staffed, COMMUNITIES)["items"]) == 6
+    assert len(load(staffed, COMMUNITIES)["items"]) == 8
     assert load(staffed, COMMUNITIES)["items"] == []
     community = place(staffed, "柳林社区")
     assert (community.number, place(staffed, "柳林社区第一网格").parent) == ("0071", community.code)

@@ -24,8 +24,9 @@ from contracts.registry.views.reference import CommunityAdditions
 from contracts.vocabulary import Kind, Role, Urgency
 from services.registry.places.organisation import queries as organisation
 from services.registry.places.organisation.community import Group
+from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.repository import Communities, PlaceStore
+from services.registry.places.organisation.repository import Communities, DepartmentStore, PlaceStore
 from services.registry.places.reference import queries
 from services.registry.reference_jobs import handlers as jobs
 from services.registry.reference_jobs import repository, runner
@@ -91,7 +92,7 @@ def test_a_list_is_checked_then_loaded_and_changes_nothing_a_second_time(empty):
     assert checked.outcome.unused_columns == ("电话",)
     assert (names(empty), len(sent(empty))) == ({}, 1)
     assert run(empty, LIST).outcome == checked.outcome
-    told = [(data_of(each)["code"], data_of(each)["parent"]) for each in sent(empty)[1:]]
+    told = [(data_of(each)["code"], data_of(each).get("parent")) for each in sent(empty)[1:]]
     assert told == [
         ("s01", "410102"),
         ("c01", "s01"),
@@ -99,6 +100,7 @@ def test_a_list_is_checked_then_loaded_and_changes_nothing_a_second_time(empty):
         ("c01-g01", "c01"),
         ("c01-g02", "c01"),
         ("c02-g01", "c02"),
+        ("CGJDBS", None),
     ]
     assert len(organisation.get_community(empty, GetCommunity(code="c02")).bodies) == 3
     template = queries.export_communities(empty, OPERATOR, ExportCommunities()).content.encode()
@@ -145,7 +147,7 @@ def test_a_job_tells_its_progress_and_is_given_up_if_it_always_breaks_off(empty,
     with pytest.raises(ConnectionError):
         REFERENCE_JOBS.run_queued(empty)
     seen = jobs.get_job(empty, OPERATOR, query)
-    assert (seen.state, seen.rows) == (ImportState.WRITING, 6)
+    assert (seen.state, seen.rows) == (ImportState.WRITING, 7)
     for _ in range(MAX_ATTEMPTS - 1):
         with pytest.raises(ConnectionError):
             REFERENCE_JOBS.run_queued(empty)
@@ -186,6 +188,9 @@ def offices(database):
 
 
 def test_every_street_has_an_office_that_follows_it_and_that_a_list_of_units_finds(empty):
+    centre = Department(code="DDC", name_zh="区指导中心", name_en="Centre")
+    with empty.writing(Context.for_system()) as uow:
+        uow.store(DepartmentStore).define("DDC", centre, centre.to_event(), subject="department")
     run(empty, LIST)
     code = do(empty, DefinePlace, on=TODAY, tier=Tier.STREET, name_zh="北山乡").code
     assert offices(empty) == {"城关街道办事处": ["s01"], "北山乡人民政府": [code]}

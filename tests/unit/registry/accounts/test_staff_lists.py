@@ -142,6 +142,8 @@ FAULTS = {
     "unknown_post": "张三,管理员",
     "community_missing": "张三,居委会",
     "unknown_community": "张三,居委会,东凤社区",
+    "street_missing": "张三,街道调度员",
+    "unknown_street": "张三,调度员,,,,,,,,,,青石镇",
     "grid_missing": "张三,网格员,东风社区",
     "unknown_grid": "张三,网格员,红旗社区,第二网格",
     "several_places": "张三,网格员,,第一网格",
@@ -171,7 +173,7 @@ def test_every_fault_names_its_row_and_says_in_chinese_what_would_be_right(code)
         member("zhaoliu", "赵六", DISPATCHER, closed=True),
         member("sunqi", "孙七", *[DISPATCHER] * 20),
     )
-    text = f"{HEADING.strip()},名字,单位,身份证号\n{FAULTS[code]}\n周八,档案员\n"
+    text = f"{HEADING.strip()},名字,单位,身份证号,街道\n{FAULTS[code]}\n周八,档案员\n"
     marks = {"hidden_row": {"hidden": True}, "struck_row": {"struck": ["A2"]}}
     plan = planned(workbook(text, **marks[code]) if code in marks else text, *members)
     is_about_second = code in {"same_name", "other_id_number"}

@@ -8,6 +8,7 @@ from chassis.tables.reader import read
 from contracts.registry.events import Tier
 from contracts.registry.remits import Remit, RemitKind
 from contracts.registry.views.organisation import Ending, Founding, Moving, ReorganisationPlan
+from contracts.vocabulary import Role
 from demo.district.before_reform import NEW, OFFICE, OLD, list_old_places
 from services.registry.accounts.staffing.directory import Directory
 from services.registry.accounts.staffing.faults import RowError
@@ -15,6 +16,7 @@ from services.registry.accounts.staffing.rows import LAYOUT, parse_row
 from services.registry.places import reference_data
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import UNITS, Place
+from services.registry.places.organisation.street_offices import follow_streets
 from services.registry.places.outlines.reading.layer import Feature
 from services.registry.places.outlines.reading.matching import Matcher
 from services.registry.reorganisation.outcome import District, Outcome
@@ -50,16 +52,20 @@ PLACES = {
     )
 }
 ALL = list(PLACES.values())
+OFFICES = [*follow_streets(ALL, {}, {}), Department(code="CGJ", name_zh="城市管理局", name_en="-")]
+NORTH, SOUTH = (each.code for each in OFFICES[:2])
 
 
 def post_of(row):
-    content = f"姓名,岗位,镇（街道）,村（社区）,网格\n张三,{row}\n".encode()
+    content = f"姓名,岗位,镇（街道）,村（社区）,网格,单位\n张三,{row}\n".encode()
     (line,) = read(content, LAYOUT, max_rows=9, max_bytes=999).lines
     try:
-        (appointment,) = parse_row(line, Directory(ALL, [])).appointments
+        (appointment,) = parse_row(line, Directory(ALL, OFFICES)).appointments
     except RowError as error:
         return error.code
-    return appointment.grid or appointment.community
+    if appointment.roles[0] in (Role.CLERK, Role.COMMITTEE):
+        return f"{appointment.roles[0]} {appointment.community}"
+    return appointment.grid or appointment.department or appointment.roles[0]
 
 
 @pytest.mark.parametrize(
@@ -70,9 +76,39 @@ def post_of(row):
         ("网格员,,南湖乡王村,1", "g2"),
         ("网格员,,王村,1", "several_places"),
         ("网格员,北山镇,李村,1", "unknown_community"),
+        ("网格员,南湖乡,王村", "g2"),
+        ("村支书,南湖乡,王村", "committee c2"),
+        ("村主任,,,,北山镇王村", "committee c1"),
+        ("文书,北山镇,,,王村村委会", "clerk c1"),
+        ("调度员,,李村", "clerk c3"),
+        ("村干部,北山镇", "community_missing"),
     ],
 )
 def test_a_staff_list_settles_a_village_by_its_town_or_is_refused(row, post):
+    assert post_of(row) == post
+
+
+@pytest.mark.parametrize(
+    ("row", "post"),
+    [
+        ("街道调度员,南湖乡", SOUTH),
+        ("调度员,北山", NORTH),
+        ("副镇长,,,,北山镇", NORTH),
+        ("镇经办人,,,,河东区北山镇政府", NORTH),
+        ("北山镇调度员", NORTH),
+        ("乡镇干部,,李村", SOUTH),
+        ("调度员,,,,南湖乡综治中心", SOUTH),
+        ("热线员,南湖乡,,,综治中心", SOUTH),
+        ("书记,南湖乡,,,党政办", SOUTH),
+        ("街道调度员", "street_missing"),
+        ("调度员,西山镇", "unknown_street"),
+        ("调度员,,,,北山镇卫生院", "unknown_unit"),
+        ("经办人,北山镇,,,城管局", "CGJ"),
+        ("调度员,北山镇,,,区综治中心", "dispatcher"),
+        ("调度员,区直", "dispatcher"),
+    ],
+)
+def test_a_streets_posts_lead_to_its_office_and_never_to_the_centre(row, post):
     assert post_of(row) == post
 
 
@@ -87,8 +123,12 @@ def test_a_roster_settles_a_village_by_its_town_or_is_refused():
     sites = [homes.Site(each.code, each.tier, each.parent or "", each.name_zh, "-", SINCE) for each in ALL]
     directory, faults = homes.Directory(Areas(ALL), sites, PLACES, today=ON), Faults()
     rows = {1: Written("王村", home="甲小区1-1-101"), 2: Written("南湖乡王村", home="甲小区1-1-101")}
+    rows[3] = Written("王村", home="甲小区1-1-101", street="北山镇")
     found = resolve_homes(rows, directory, faults, community=None)
-    assert {row: directory.find_community(directory.sites[home]) for row, home in found.items()} == {2: "c2"}
+    assert {row: directory.find_community(directory.sites[home]) for row, home in found.items()} == {
+        2: "c2",
+        3: "c1",
+    }
     assert [(each.row, each.code) for each in faults.found] == [(1, "street_needed")]
 
 

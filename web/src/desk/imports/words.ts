@@ -127,6 +127,7 @@ const zh = {
     place: '位置编码',
     relation: '与户主关系',
     since: '开始日期',
+    street: '街道（镇）',
     use: '用途',
   } as Record<string, string>,
 }
@@ -259,6 +260,7 @@ const en: typeof zh = {
     place: 'code of the place',
     relation: 'relation to the head',
     since: 'date it begins',
+    street: 'street or town',
     use: 'use',
   },
 }

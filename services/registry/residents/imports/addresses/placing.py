@@ -33,6 +33,7 @@ class Written(NamedTuple):
     floor: str = ""
     flat: str = ""
     home: str = ""
+    street: str = ""
 
 
 class _Wanted(NamedTuple):
@@ -98,7 +99,8 @@ def _locate_row(written: Written, areas: Areas, own: str | None, estates: Mappin
     if meant := estates.get(address.estate):
         address = address._replace(estate=_join_cells(meant))
     if written.community:
-        named = [each.code for each in areas.names.find_communities(written.community[:MAX_ADDRESS_CHARS])]
+        found = areas.names.find_communities(written.community[:MAX_ADDRESS_CHARS])
+        named = [each.code for each in areas.names.keep_in_street(found, written.street[:MAX_ADDRESS_CHARS])]
         if not named:
             raise _Unplaced(COMMUNITY, "no_such_community")
     if own is not None and named and own not in named:
@@ -109,6 +111,7 @@ def _locate_row(written: Written, areas: Areas, own: str | None, estates: Mappin
     if not written.grid:
         return _Wanted(address, community, None)
     grids = areas.names.find_grids(written.grid[:MAX_ADDRESS_CHARS], community=community)
+    grids = areas.names.keep_in_street(grids, written.street[:MAX_ADDRESS_CHARS])
     if len(grids) != 1:
         is_open = community is None and bool(grids)
         raise _Unplaced(COMMUNITY, "community_needed") if is_open else _Unplaced(GRID, "no_such_grid")
@@ -121,7 +124,7 @@ def _get_if_single(codes: list[str]) -> str | None:
 
 def _parse_address(written: Written, areas: Areas) -> tuple[list[str], Address]:
     """Parse an address from separate columns, or else from one cell that other columns may complete."""
-    estate, building, doorway, floor, flat, home = written[2:]
+    estate, building, doorway, floor, flat, home = written[2:-1]
     if floor and flat and not _NAMES_ITS_FLOOR.search(flat):
         flat = f"{floor.rstrip('层楼Ff')}层{flat}".replace("-", "负")
     if not home or (flat and estate):

@@ -114,7 +114,7 @@ def _read_address(
     code = _read_code(line, columns)
     if code and normalise_code(code) in known:
         return None
-    written = Written._make(line.text(name) or "" for name in ADDRESS)
+    written = Written._make(line.text(name) or "" for name in Written._fields)
     if written.flat or written.home:
         return written
     if code:
