@@ -41,6 +41,18 @@ WHERE closed_at IS NULL AND aside_at IS NULL AND EXISTS (
 )
 LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 """
+# Such a case has no grid to follow back, so its last change of place says where it came from.
+_LEFT_RESTORED_COMMUNITY = """
+WHERE closed_at IS NULL AND aside_at IS NULL AND grid = community AND former_places <> '[]' AND EXISTS (
+    SELECT FROM places AS home, LATERAL (
+        SELECT detail FROM case_timeline WHERE case_id = cases.case_id AND detail ? 'from_grid'
+        ORDER BY position DESC LIMIT 1
+    ) AS latest
+    WHERE home.code = former_places ->> -1 AND home.valid_to IS NULL AND latest.detail @>
+        jsonb_build_object('from_community', home.code, 'from_grid', home.code, 'grid', cases.grid)
+)
+FOR UPDATE SKIP LOCKED
+"""
 
 
 def transfer(case: Case, to: Area, moved_with: MovedWith, uow: UnitOfWork) -> None:
@@ -74,10 +86,18 @@ def _follow_building(case: Case, uow: UnitOfWork) -> bool:
     return grid is not None
 
 
-def move(case: Case, to: Area, *, moved_with: MovedWith | None = None, now: datetime) -> Outcome:
-    """划转: move a case to another grid, and remember its former place. Pure."""
+def move(
+    case: Case,
+    to: Area,
+    *,
+    moved_with: MovedWith | None = None,
+    former: tuple[str, ...] | None = None,
+    now: datetime,
+) -> Outcome:
+    """划转: move a case, and remember the place that it leaves, unless `former` places are given. Pure."""
     left = (code for code in (case.place.community, case.place.grid) if code not in (to.community, to.code))
-    former = tuple(dict.fromkeys((*case.place.former_places, *left)))
+    if former is None:
+        former = tuple(dict.fromkeys((*case.place.former_places, *left)))
     came_from = {"from_community": case.place.community, "from_grid": case.place.grid}
     cause = {"moved_with": moved_with} if moved_with else {}
     return advance(
@@ -108,6 +128,14 @@ def _map_dissolved_communities(changes: list[GridChange], uow: UnitOfWork) -> di
     return found
 
 
+def _return_to_restored_communities(uow: UnitOfWork) -> None:
+    """Move back the open cases without a grid that left a community whose dissolution was undone."""
+    for case in uow.store(CaseStore).lock_where(_LEFT_RESTORED_COMMUNITY, {}):
+        *earlier, home = case.place.former_places
+        if area := find_area(uow, home):
+            save(move(case, area, former=tuple(earlier), now=uow.now), uow)
+
+
 def move_all(database: Database) -> None:
     """Move the open cases of all changed places, also one that raced with the change or was reopened."""
     with database.reading() as connection:
@@ -123,4 +151,5 @@ def move_all(database: Database) -> None:
             found = uow.store(CaseStore).lock_where(_OPEN_AT, {**params, "limit": _BATCH_SIZE})
             for case in found:
                 save(move(case, goes_to[case.place.community, case.place.grid], now=uow.now), uow)
+            _return_to_restored_communities(uow)
         moved = len(found)
