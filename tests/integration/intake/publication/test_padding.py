@@ -83,7 +83,7 @@ def test_repeats_that_stay_apart_count_once_towards_a_recurring_problem(intake: 
         reported(intake)
         reported(intake, anonymous=True)
     with intake.database.reading() as connection:
-        assert len(load_reports(connection)) == 2
+        assert sum(each.is_new for each in load_reports(connection)) == 2
 
 
 def completed(intake: Intake, due_at: datetime | None = None, **result: Any) -> CaseReceipt:
