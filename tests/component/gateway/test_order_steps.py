@@ -138,6 +138,7 @@ def caller(cell: Cell, role: str) -> str:
 
 def test_every_command_on_an_order_has_a_route() -> None:
     others = {
+        dispatch.AnswerForUnit,
         dispatch.ConcludeOrder,
         dispatch.HandInResult,
         dispatch.HandInStatement,

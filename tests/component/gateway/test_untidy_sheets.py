@@ -18,7 +18,7 @@ from contracts.intake.views.hotline import SheetKind
 from contracts.registry.queries.reference import GetCalendarYear
 from contracts.tables import TableChoice
 from gateway.site import news
-from gateway.tickets import dangers, importing, placing, planning, sheet, workbook
+from gateway.tickets import dangers, importing, planning, sheet, workbook
 from services.registry.places.calendar.queries import build_year_view
 from services.registry.residents.imports.sample import build_workbook
 from tests.component.gateway.test_ticket_sheets import known, one, read  # noqa: F401 - a fixture
@@ -39,7 +39,6 @@ SHEET = """<Worksheet><Table><Row><Cell MergeAcross="1"><Data>日期</Data></Cel
 def services(monkeypatch):
     monkeypatch.setattr(importing, "send_query", lambda _query: ())
     monkeypatch.setattr(dangers, "find_dangers", lambda found: {each for each in found if "着火" in each})
-    monkeypatch.setattr(placing.Placing, "find_grid", lambda *_: "g1")
 
 
 def checked(content):

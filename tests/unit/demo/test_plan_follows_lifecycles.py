@@ -142,6 +142,9 @@ class Walk:
     def _next(self, table: Table, state: str, step: str) -> str:
         targets = sorted(set(table[state, step]))
         assert targets, f"{self.case.key} ({self.case.scenario}): no {step} from {state}"
+        if step == "work_order.completed":
+            # The half-year has no written answers.
+            return "answered"
         if step == "pass_check":
             return "closed" if self.anonymous else "checked"
         if step in {"record_dissatisfied", "reopen"}:

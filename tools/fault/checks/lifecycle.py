@@ -55,6 +55,7 @@ _MOVING_STEPS = {
         "work_order.returned": "classified",
         "work_order.recalled": "classified",
         "work_order.signed": "in_progress",
+        "change_handling": "classified",
     },
     "in_progress": {
         "merge": "merged",
@@ -66,7 +67,8 @@ _MOVING_STEPS = {
         "work_order.extended": "in_progress",
         "work_order.corrected": "in_progress",
         "work_order.suspended": "suspended",
-        "work_order.completed": "answered",
+        "work_order.completed": "answered or checked or closed",
+        "change_handling": "in_progress",
     },
     "suspended": {
         "merge": "merged",
@@ -74,15 +76,18 @@ _MOVING_STEPS = {
         "ask_by_department": "suspended",
         "withdraw": "cancelled",
         "work_order.resumed": "in_progress",
+        "change_handling": "suspended",
     },
     "answered": {
         "pass_check": "checked or closed",
+        "change_handling": "checked or closed",
         "fail_check": "classified",
         "correct_result": "answered",
         "reopen": "classified",
     },
     "checked": {
         "correct_result": "checked",
+        "change_handling": "answered",
         "record_attempt": "checked",
         "record_satisfied": "closed",
         "record_unreachable": "closed",

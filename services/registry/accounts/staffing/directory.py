@@ -28,12 +28,12 @@ class Directory:
         self._places, self._departments = list(places), list(departments)
         self._names = PlaceNames(self._places)
         self._streets = [each for each in self._places if each.tier is Tier.STREET]
-        self._street = ""
+        self.street = ""
 
     def narrow(self, street: str) -> Directory:
         """Return a directory that looks for communities and grids in the named street."""
         narrower = copy(self)
-        narrower._street = street  # noqa: SLF001 - a copy of itself
+        narrower.street = street
         return narrower
 
     def split_street(self, text: str) -> tuple[str, str]:
@@ -53,8 +53,8 @@ class Directory:
         above = {each.parent for each in self._names.find_communities(community or unit)}
         return bool(
             any(each.code in above for each in self._streets)
-            or find_streets(self._street, self._streets)
-            or _A_STREET.fullmatch(self._street)
+            or find_streets(self.street, self._streets)
+            or _A_STREET.fullmatch(self.street)
         )
 
     def is_part_of_office(self, unit: str) -> bool:
@@ -65,16 +65,16 @@ class Directory:
 
     def get_office(self, community: str) -> Department:
         """Return the office of the named street, a community's street, or the only one. Raises: RowError."""
-        if self._street:
-            found = find_streets(self._street, self._streets)
+        if self.street:
+            found = find_streets(self.street, self._streets)
         elif community:
             found = [each for each in self._streets if each.code == self.get_community(community).parent]
         else:
             found = self._streets
-        if len(found) != 1 and not self._street:
+        if len(found) != 1 and not self.street:
             raise RowError("street_missing")
         if len(found) != 1:
-            raise RowError("unknown_street", given=self._street)
+            raise RowError("unknown_street", given=self.street)
         if offices := list_offices(found[0].code, self._departments):
             return offices[0]
         return self.get_department(found[0].name_zh)
@@ -86,14 +86,14 @@ class Directory:
         )
         known = [each for each in self._places if each.tier is Tier.COMMUNITY]
         return _require_one(
-            self._names.keep_in_street(found, self._street), text, known, unknown="unknown_community"
+            self._names.keep_in_street(found, self.street), text, known, unknown="unknown_community"
         )
 
     def get_grid(self, text: str, community: Place | None) -> Place:
         """Return the grid of this name, in a community or in the whole district. Raises: RowError."""
         code = None if community is None else community.code
         known = [each for each in self._places if each.tier is Tier.GRID and code in {None, each.parent}]
-        found = self._names.keep_in_street(self._names.find_grids(text, community=code), self._street)
+        found = self._names.keep_in_street(self._names.find_grids(text, community=code), self.street)
         return _require_one(found, text, known, unknown="unknown_grid")
 
     def get_only_grid(self, community: Place | None) -> Place:
