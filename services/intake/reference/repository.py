@@ -111,7 +111,7 @@ jsonb_set(d.remit, '{places}', (d.remit -> 'places') || (
 ))
 """
 _LOCAL_LEADS = f"SELECT code, name, {_REMIT} AS remit FROM departments AS d"  # noqa: S608 - constants
-_LOCAL_LEAD = f"{_LOCAL_LEADS} WHERE code = %(code)s"
+_LEADS_BY_CODE = f"{_LOCAL_LEADS} WHERE code = ANY(%(codes)s) AND remit IS NOT NULL"
 _STREET_OFFICES = f"{_LOCAL_LEADS} WHERE remit ->> 'kind' = 'street' AND NOT removed ORDER BY code"
 _CATEGORIES = f"""
 SELECT {list_columns(categories)}, (
@@ -184,6 +184,15 @@ class DepartmentStore(TableStore[str, Department], table=departments, upsert=Tru
     """Departments by code."""
 
 
+class LocalLeads(Store[str, LocalLead]):
+    """Property companies and street offices by code, with every place that their remits imply."""
+
+    def load_many(self, keys: list[str]) -> dict[str, LocalLead]:
+        """Read the bodies."""
+        found = direct.values(self.connection, LocalLead, _LEADS_BY_CODE, {"codes": keys})
+        return {each.code: each for each in found}
+
+
 class GridChanges(TableStore[tuple[date, str], GridChange], table=grid_change, upsert=True):
     """The grid changes of reorganisations, by day and grid."""
 
@@ -202,7 +211,7 @@ def find_local_lead(uow: UnitOfWork, code: str | None) -> LocalLead | None:
     found = None if code is None else uow.store(DepartmentStore).get(code)
     if found is None or found.remit is None:
         return None
-    return direct.values(uow.connection, LocalLead, _LOCAL_LEAD, {"code": code})[0]
+    return uow.store(LocalLeads).get(found.code)
 
 
 def load_street_offices(connection: Connection) -> list[LocalLead]:

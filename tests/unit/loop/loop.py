@@ -52,7 +52,7 @@ from services.intake.danger.timers import confirm_overdue
 from services.intake.recognition.repository import CurrentRecogniser, build_recogniser
 from services.intake.recognition.routing import Routing
 from services.intake.reference import repository as mirror
-from services.intake.reference.values import Category, Department, Place
+from services.intake.reference.values import Category, Department, LocalLead, Place
 from tests.support.memory import Line, MemoryService
 from tests.support.traits import traits_of
 
@@ -257,6 +257,11 @@ def _intake() -> MemoryService:
                 "current": build_recogniser(None, Routing(categories(each), START.date()))
             },
             mirror.PurposeHolders: lambda each: {mirror.PurposeHolders.KEY: categories(each)},
+            mirror.LocalLeads: lambda each: {
+                code: LocalLead(code=code, name=unit.name, remit=unit.remit)
+                for code, unit in each.tables[mirror.DepartmentStore].items()
+                if unit.remit
+            },
         },
         methods=_MONDAY_TO_FRIDAY,
     )
