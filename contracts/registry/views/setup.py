@@ -46,6 +46,7 @@ class Setup(msgspec.Struct, frozen=True, kw_only=True):
     channels: tuple[DeliveryChannel, ...]
     ticked: tuple[SetupStep, ...]
     site: str = ""
+    streets: int = 0
 
 
 class SetupTick(msgspec.Struct, frozen=True, kw_only=True):

@@ -1,6 +1,6 @@
 """The command and the query of the checklist."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 
 from sqlalchemy import Connection
@@ -20,11 +20,14 @@ from contracts.vocabulary import DeliveryChannel, Name, Role
 from services.registry.accounts import staff_reads
 from services.registry.accounts.staff import require_operator
 from services.registry.messaging.delivery.settings import is_configured
+from services.registry.places.organisation.names import map_qualifiers
+from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.repository import (
     list_all_categories,
     list_all_departments,
-    list_places_on,
+    list_areas,
 )
+from services.registry.places.organisation.street_offices import list_offices
 from services.registry.places.outlines.repository import list_grid_outlines
 from services.registry.setup import repository
 from services.registry.setup.vacancies import find_vacancies, has_centre
@@ -42,7 +45,8 @@ def get_setup(database: Database, principal: Principal, _query: GetSetup) -> Set
     require_operator(principal)
     with database.reading() as connection:
         today = to_local_day(cell_now(connection))
-        needed = _list_required_posts(connection, today)
+        areas = list_areas(connection, today)
+        needed = _list_required_posts(connection, areas, today)
         accounts = [
             each for each in staff_reads.list_open_accounts(connection) if Role.RESIDENT not in each.roles
         ]
@@ -51,6 +55,7 @@ def get_setup(database: Database, principal: Principal, _query: GetSetup) -> Set
         households, residents = repository.count_inhabitants(connection, today)
         return Setup(
             ready=bool(needed[Role.GRID_WORKER]) and has_centre(vacant),
+            streets=sum(each.tier is Tier.STREET for each in areas),
             communities=len(needed[Role.CLERK]),
             grids=len(needed[Role.GRID_WORKER]),
             outlined_grids=len(list_grid_outlines(connection)),
@@ -64,17 +69,31 @@ def get_setup(database: Database, principal: Principal, _query: GetSetup) -> Set
         )
 
 
-def _list_required_posts(connection: Connection, today: date) -> Mapping[Role, Mapping[str, Name]]:
-    """Return the communities, grids and responsible departments, by the role that each needs."""
+def _list_required_posts(
+    connection: Connection, areas: Sequence[Place], today: date
+) -> Mapping[Role, Mapping[str, Name]]:
+    """Return the communities, grids, street offices and leading departments, by the role that each needs."""
+    qualifiers = map_qualifiers(areas)
+    names = {each.code: Name(zh=each.name_zh, en=each.name_en) for each in areas}
+
+    def qualify(community: str | None, name: Name) -> Name:
+        street = qualifiers.get(community or "", "")
+        return Name(zh=street + name.zh, en=street + name.en)
+
     communities = {
-        each.code: Name(zh=each.name_zh, en=each.name_en)
-        for each in list_places_on(connection, today, parent=None, tier=Tier.COMMUNITY, ended=False)
+        each.code: qualify(each.code, names[each.code]) for each in areas if each.tier is Tier.COMMUNITY
     }
     grids = {
-        each.code: _format_grid_name(
-            communities.get(each.parent or ""), Name(zh=each.name_zh, en=each.name_en)
-        )
-        for each in list_places_on(connection, today, parent=None, tier=Tier.GRID, ended=False)
+        each.code: qualify(each.parent, _format_grid_name(names.get(each.parent or ""), names[each.code]))
+        for each in areas
+        if each.tier is Tier.GRID
+    }
+    known = list_all_departments(connection)
+    offices = {
+        each.code
+        for street in areas
+        if street.tier is Tier.STREET
+        for each in list_offices(street.code, known)
     }
     responsible = {
         each.department
@@ -83,8 +102,8 @@ def _list_required_posts(connection: Connection, today: date) -> Mapping[Role, M
     }
     departments = {
         each.code: Name(zh=each.name_zh, en=each.name_en)
-        for each in list_all_departments(connection)
-        if each.code in responsible - {COMMUNITY_WORK}
+        for each in known
+        if each.code in (responsible | offices) - {COMMUNITY_WORK}
     }
     return {Role.CLERK: communities, Role.GRID_WORKER: grids, Role.DEPARTMENT: departments}
 

@@ -1,4 +1,5 @@
-import { communities, streetPlaces } from '../district/names'
+import type { PlaceView } from '../api/types'
+import { communities, nameOfCode, streetPlaces } from '../district/names'
 import { districtCode, isOnlyGrid, listPath, placeLabel, UNKNOWN_PLACE } from '../district/placeLabel'
 import { isOffered, places } from '../session/session'
 import type { FinderItem } from '../ui/finder/item'
@@ -12,6 +13,15 @@ export interface PlaceListing {
   within?: string | null | undefined
   withBuildings?: boolean | undefined
 }
+
+/** Return a picker's entry for a place, under its street if it has one. */
+export const toPlaceItem = (place: PlaceView): FinderItem => ({
+  key: place.code,
+  name: nameOf(place),
+  number: place.number,
+  hint: place.tier === 'building' ? nameOfCode(place.parent) : '',
+  path: listPath(place.code).flatMap(each => (each.tier === 'street' ? [nameOf(each)] : [])),
+})
 
 /** Return the found place, its namesakes, and its town alone. */
 function listLikely(found: string | undefined): FinderItem[] {

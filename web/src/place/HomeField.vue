@@ -5,6 +5,7 @@ import { url } from '../api/routes'
 import type { PlaceView } from '../api/types'
 import { communities, readNames } from '../district/names'
 import SelectField from '../forms/SelectField.vue'
+import PlaceOptions from '../pickers/PlaceOptions.vue'
 import { account, isOffered, places } from '../session/session'
 import { nameOf } from '../words/words'
 import { findBuilding } from './buildingOfHome'
@@ -79,7 +80,9 @@ watchChildren(doorway, households)
 </script>
 
 <template>
-  <SelectField v-if="anyCommunity" v-model="community" :label="t.community" :options="toOptions(offeredCommunities)" />
+  <SelectField v-if="anyCommunity" v-model="community" :label="t.community">
+    <PlaceOptions :places="offeredCommunities" />
+  </SelectField>
   <SelectField v-model="building" :name="name ?? 'building'" :label="t.building" :options="toOptions(buildings)">
     <option value="">{{ t.choosePlace }}</option>
   </SelectField>

@@ -20,7 +20,7 @@ const items = computed(() =>
   sortByProximity(props.among, props.here ?? null, neighbourhood.value).map(each => ({
     key: each.code,
     name: nameOf(each),
-    hint: nameOf(findPlace(each.parent)),
+    hint: each.street ?? nameOf(findPlace(each.parent)),
   })),
 )
 /** Users of the English pages still copy the Chinese address from the door. */

@@ -2,11 +2,11 @@
 import { computed, defineAsyncComponent } from 'vue'
 import { useQuery } from '../api/query'
 import { url } from '../api/routes'
-import type { DepartmentView, PlaceView, Point, WorkItem } from '../api/types'
+import type { DepartmentView, Point, WorkItem } from '../api/types'
 import { selectableCategories } from '../district/categories'
 import { communities } from '../district/names'
 import { toCategoryItems, toDepartmentItems } from '../pickers/items'
-import { toPlaceItems } from '../pickers/placeItems'
+import { toPlaceItem, toPlaceItems } from '../pickers/placeItems'
 import { stepWordsOf } from '../district/procedures/steps/words'
 import ChoiceField from '../forms/ChoiceField.vue'
 import type { Option } from '../forms/field'
@@ -104,11 +104,10 @@ function isSelectableDepartment({ code, removed, is_local }: DepartmentView) {
 
 function placesOrDepartments(): FinderItem[] {
   const { kind } = props.field
-  const toItem = (place: PlaceView) => ({ key: place.code, name: nameOf(place), number: place.number, hint: '' })
   if (kind === 'grid' && props.step === 'correct_place') return toPlaceItems()
   if (kind === 'grid' || kind === 'building')
-    return places.value.filter(place => place.tier === kind && isOffered(place)).map(toItem)
-  if (kind === 'communities') return communities.value.filter(isOffered).map(toItem)
+    return places.value.filter(place => place.tier === kind && isOffered(place)).map(toPlaceItem)
+  if (kind === 'communities') return communities.value.filter(isOffered).map(toPlaceItem)
   return toDepartmentItems(departments?.value?.items.filter(isSelectableDepartment) ?? [])
 }
 

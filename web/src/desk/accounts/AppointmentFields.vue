@@ -5,6 +5,7 @@ import FindField from '../../pickers/FindField.vue'
 import { toDepartmentItems } from '../../pickers/items'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { nameOf } from '../../words/words'
 import { t } from '../words'
 import { communities, departments, grids, PLACE_KIND_BY_ROLE, formatRoles, streets } from './staff'
@@ -59,7 +60,11 @@ const departmentItems = computed(() => toDepartmentItems(departments.value.filte
     <SelectField v-else-if="placeKind" v-model="place" :label="t.scopes[placeKind]!" required>
       <option value="" disabled>{{ t.choosePlace }}</option>
       <template v-if="placeKind === 'grid'">
-        <optgroup v-for="community in communities" :key="community.code" :label="nameOf(community)">
+        <optgroup
+          v-for="community in communities"
+          :key="community.code"
+          :label="community.street ? `${community.street} › ${community.name_zh}` : nameOf(community)"
+        >
           <option
             v-for="each in grids.filter(({ parent }) => parent === community.code)"
             :key="each.code"
@@ -69,11 +74,7 @@ const departmentItems = computed(() => toDepartmentItems(departments.value.filte
           </option>
         </optgroup>
       </template>
-      <template v-else>
-        <option v-for="each in [...communities, ...streets]" :key="each.code" :value="each.code">
-          {{ nameOf(each) }}
-        </option>
-      </template>
+      <PlaceOptions v-else :places="[...communities, ...streets]" />
     </SelectField>
     <TextField v-else :model-value="t.district" :label="t.scopes.district!" disabled />
     <TextField v-model="firstDay" :label="t.firstDay" type="date" />

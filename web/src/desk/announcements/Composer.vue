@@ -4,13 +4,14 @@ import { api } from '../../api/client'
 import { AnnounceLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
 import { useSearch } from '../../api/search'
-import { communities, nameOfCode, readNames } from '../../district/names'
+import { communities, readNames } from '../../district/names'
 import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import NumberWarning from '../../forms/NumberWarning.vue'
 import TextField from '../../forms/TextField.vue'
+import { toPlaceItem } from '../../pickers/placeItems'
 import { consumePrefill } from '../../place/prefill'
 import { isOffered, places } from '../../session/session'
 import PickField from '../../steps/PickField.vue'
@@ -20,7 +21,6 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import Listing from '../../ui/Listing.vue'
 import { usePageClass } from '../../ui/pageClass'
-import { nameOf } from '../../words/words'
 import AnnouncementCard from './AnnouncementCard.vue'
 import { t } from './words'
 
@@ -53,14 +53,7 @@ const ownGrids = computed(() => places.value.filter(each => each.parent === prop
 const isInReach = ({ code, parent }: { code: string; parent?: string | null }): boolean =>
   !props.community || [code, parent].includes(props.community) || ownGrids.value.includes(parent ?? '')
 const placeOptions = computed(() =>
-  [...places.value, ...communities.value]
-    .filter(isOffered)
-    .filter(isInReach)
-    .map(each => ({
-      key: each.code,
-      name: nameOf(each),
-      hint: each.tier === 'building' ? nameOfCode(each.parent) : '',
-    })),
+  [...places.value, ...communities.value].filter(isOffered).filter(isInReach).map(toPlaceItem),
 )
 
 const isWarningShortened = computed(

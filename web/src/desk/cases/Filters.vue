@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { useQuery } from '../../api/query'
+import type { PlaceView } from '../../api/types'
 import { communities, departments, findStreet, streets } from '../../district/names'
 import CategoryField from '../../pickers/CategoryField.vue'
 import FindField from '../../pickers/FindField.vue'
 import { toDepartmentItems } from '../../pickers/items'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import type { Options } from '../../forms/field'
 import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'
@@ -34,11 +36,11 @@ const dropdowns = computed(() => {
   const streetOptions = toOptions(streets.value).map(each =>
     each.value === street ? { ...each, value: filters.value.street! } : each,
   )
-  const all: { name: keyof TableFilters; label: string; options: Options<string> }[] = [
+  const all: { name: keyof TableFilters; label: string; options?: Options<string>; places?: PlaceView[] }[] = [
     { name: 'state', label: t.columns.step, options: props.atTriage ? [] : words.states },
     { name: 'due', label: t.columns.due, options: props.atTriage ? [] : t.due },
     { name: 'street', label: t.street, options: streetOptions },
-    { name: 'community', label: t.columns.community, options: toOptions(streetCommunities) },
+    { name: 'community', label: t.columns.community, places: streetCommunities },
     { name: 'grid', label: t.columns.grid, options: community || grid ? toOptions(grids) : [] },
     { name: 'source', label: t.source, options: toLabelOptions(labels?.value?.sources, filters.value.source) },
     {
@@ -47,7 +49,7 @@ const dropdowns = computed(() => {
       options: toLabelOptions(labels?.value?.kinds, filters.value.ticket_kind),
     },
   ]
-  return all.filter(({ options }) => Object.keys(options).length)
+  return all.filter(each => Object.keys(each.places ?? each.options!).length)
 })
 /** Ended categories are offered too, because old cases have them. */
 const usedCategories = computed(() => categories.value.filter(({ department }) => department))
@@ -105,7 +107,7 @@ function setDay(name: DayFilter, event: Event) {
       @update:model-value="setFilter('lead', $event)"
     />
     <SelectField
-      v-for="{ name, label, options } in dropdowns"
+      v-for="{ name, label, options, places: listed } in dropdowns"
       :id="`filter-${name}`"
       :key="name"
       :model-value="filters[name] ?? ''"
@@ -114,6 +116,7 @@ function setDay(name: DayFilter, event: Event) {
       @update:model-value="setFilter(name, $event)"
     >
       <option value="">{{ t.any }}</option>
+      <PlaceOptions :places="listed" />
     </SelectField>
     <FormField v-for="[name, label] in days" :id="`filter-${name}`" :key="name" v-slot="{ control }" :label="label">
       <input

@@ -8,13 +8,13 @@ import { listingDetails } from '../../care/listings'
 import { t as care } from '../../care/words'
 import { communities, nameOfCode } from '../../district/names'
 import { PlaceMap } from '../../map/placeMap'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { account, isOffered, hasRole } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Sheet from '../../ui/Sheet.vue'
-import { nameOf } from '../../words/words'
 import { useBrowsedCommunity } from '../browsedCommunity'
 import ListingForm from './ListingForm.vue'
 import Offices from './Offices.vue'
@@ -66,9 +66,7 @@ function onSaved() {
     <template #meta>{{ t.how }}</template>
     <template v-if="!account?.community" #buttons>
       <select v-model="code" class="input" :aria-label="t.community">
-        <option v-for="community in communities.filter(isOffered)" :key="community.code" :value="community.code">
-          {{ nameOf(community) }}
-        </option>
+        <PlaceOptions :places="communities.filter(isOffered)" />
       </select>
     </template>
 

@@ -7,6 +7,7 @@ import CommitteeForm from '../../elections/committee/CommitteeForm.vue'
 import { hasEnded } from '../../elections/election'
 import { electionTitle, t as electionWords } from '../../elections/words'
 import SelectField from '../../forms/SelectField.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { useChoice } from '../../router/choice'
 import { navigate } from '../../router/router'
 import { isOffered } from '../../session/session'
@@ -17,7 +18,6 @@ import ItemRow from '../../ui/ItemRow.vue'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import Listing from '../../ui/Listing.vue'
 import Tag from '../../ui/Tag.vue'
-import { nameOf } from '../../words/words'
 import Frame from '../Frame.vue'
 import { loadOverseenElections, type OverseenElection } from './waiting'
 import { t } from './words'
@@ -32,10 +32,8 @@ const electionsQuery = useCustomQuery(() => 'overseen-elections', { ask: loadOve
 const elections = computed(() => electionsQuery.data.value ?? [])
 const isElecting = (code: string): boolean =>
   elections.value.some(({ election }) => election.community === code && !hasEnded(election))
-const allOptions = computed(() =>
-  communities.value.filter(isOffered).map(each => ({ value: each.code, label: nameOf(each) })),
-)
-const communityOptions = computed(() => allOptions.value.filter(({ value }) => !isElecting(value)))
+const offered = computed(() => communities.value.filter(isOffered))
+const notElecting = computed(() => offered.value.filter(({ code }) => !isElecting(code)))
 const community = ref('')
 const recallCommunity = ref('')
 void readNames()
@@ -73,8 +71,9 @@ function describeTask({ election, unanswered }: OverseenElection): string {
       </Listing>
       <Fold :label="t.record">
         <p>{{ t.recordHow }}</p>
-        <SelectField v-model="community" :label="t.community" :options="communityOptions">
+        <SelectField v-model="community" :label="t.community">
           <option value="">{{ t.choose }}</option>
+          <PlaceOptions :places="notElecting" />
         </SelectField>
         <CommitteeForm
           v-if="community"
@@ -85,8 +84,9 @@ function describeTask({ election, unanswered }: OverseenElection): string {
       </Fold>
       <Fold :label="t.recalls">
         <p>{{ t.recallsHow }}</p>
-        <SelectField v-model="recallCommunity" :label="t.recallCommunity" :options="allOptions">
+        <SelectField v-model="recallCommunity" :label="t.recallCommunity">
           <option value="">{{ t.choose }}</option>
+          <PlaceOptions :places="offered" />
         </SelectField>
         <Recalls v-if="recallCommunity" :key="recallCommunity" :community="recallCommunity" @open="choose" />
       </Fold>

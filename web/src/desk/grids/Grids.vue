@@ -5,6 +5,7 @@ import { api } from '../../api/client'
 import { useQuery } from '../../api/query'
 import type { GridView, InCharge } from '../../api/types'
 import { communities, nameOfCode, readNames, streetOf, streets } from '../../district/names'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { account, hasRole } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
@@ -86,8 +87,7 @@ function onStandInSaved(message: string) {
         <SearchField ref="searchField" v-model="searchText" :label="t.find" is-local />
         <select v-model="selectedArea" class="input" :aria-label="t.every">
           <option value="">{{ t.every }}</option>
-          <option v-for="each in streets" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
-          <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+          <PlaceOptions :places="[...streets, ...communities]" />
         </select>
         <label class="tick">
           <input v-model="onlyVacant" type="checkbox" />

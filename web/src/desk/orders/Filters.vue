@@ -6,6 +6,7 @@ import { afterPageLoads } from '../../api/query'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, findStreet, readNames, streets } from '../../district/names'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { isOffered } from '../../session/session'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Sheet from '../../ui/Sheet.vue'
@@ -114,7 +115,7 @@ function clear() {
         </select>
         <select v-model="place" class="input" :aria-label="t.community">
           <option value="">{{ t.everyCommunity }}</option>
-          <option v-for="each in placeOptions" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+          <PlaceOptions :places="placeOptions" />
         </select>
         <CategoryField v-model="category" :label="queueWords.category" hide-label with-groups :none="t.everyCategory" />
         <button v-if="hasCriteria" type="button" class="button plain clear" @click="clear">{{ t.clear }}</button>

@@ -10,13 +10,13 @@ import { communities, nameOfCode } from '../../district/names'
 import OfficePanel from '../../elections/office/OfficePanel.vue'
 import { describeDeadline, openItemCount } from '../../elections/office/term'
 import { t as office } from '../../elections/office/words'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { account, hasRole, isOffered } from '../../session/session'
 import { formatFullDate } from '../../time/format'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import Fold from '../../ui/Fold.vue'
 import Listing from '../../ui/Listing.vue'
 import Tag from '../../ui/Tag.vue'
-import { nameOf } from '../../words/words'
 import { useBrowsedCommunity } from '../browsedCommunity'
 import Appraisals from '../decisions/appraisal/Appraisals.vue'
 import { t as appraisalWords } from '../decisions/appraisal/words'
@@ -91,9 +91,7 @@ const decide = (community: string, confirmed: boolean) =>
     </section>
     <div v-if="isDistrict" class="wrap">
       <select v-model="communityCode" class="input" :aria-label="t.community">
-        <option v-for="community in communities.filter(isOffered)" :key="community.code" :value="community.code">
-          {{ nameOf(community) }}
-        </option>
+        <PlaceOptions :places="communities.filter(isOffered)" />
       </select>
     </div>
     <Listing :query="termsQuery" :empty="!terms.length" :empty-text="t.committees.none">

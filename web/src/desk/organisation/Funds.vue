@@ -4,12 +4,12 @@ import { useListQuery } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { LedgerLine, TaskMoney } from '../../api/types'
 import { communities, nameOfCode } from '../../district/names'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { account, hasRole, isOffered } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
 import Tag from '../../ui/Tag.vue'
-import { nameOf } from '../../words/words'
 import { useBrowsedCommunity } from '../browsedCommunity'
 import { formatYuan } from '../money'
 import { useStepDialog, type Field } from './stepDialog'
@@ -123,9 +123,7 @@ const describeLine = (line: LedgerLine): string =>
       <h2>{{ nameOfCode(communityCode) }}</h2>
       <div class="wrap unprinted">
         <select v-if="!supervised" v-model="communityCode" class="input" :aria-label="t.community">
-          <option v-for="community in communities" :key="community.code" :value="community.code">
-            {{ nameOf(community) }}
-          </option>
+          <PlaceOptions :places="communities" />
         </select>
         <select v-model="year" class="input" :aria-label="t.year">
           <option v-for="back in YEARS_BACK" :key="back" :value="thisYear + 1 - back">{{ thisYear + 1 - back }}</option>

@@ -4,9 +4,10 @@ import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import type { PlaceHistory } from '../../api/types'
 import { communities } from '../../district/names'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { places } from '../../session/session'
 import { formatFullDate } from '../../time/format'
-import { localized, nameOf } from '../../words/words'
+import { localized } from '../../words/words'
 import { useStepDialog } from './stepDialog'
 import { t } from './words'
 
@@ -29,13 +30,7 @@ watch(code, () =>
       <div class="wrap">
         <select v-model="code" class="input" :aria-label="t.place">
           <option value="" disabled>{{ t.place }}</option>
-          <option
-            v-for="place in [...places.filter(({ tier }) => tier === 'grid'), ...communities]"
-            :key="place.code"
-            :value="place.code"
-          >
-            {{ nameOf(place) }}
-          </option>
+          <PlaceOptions :places="[...places.filter(({ tier }) => tier === 'grid'), ...communities]" />
         </select>
       </div>
       <ol v-if="timeline" class="rows">

@@ -7,6 +7,7 @@ import AppForm from '../../forms/AppForm.vue'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import { useForm } from '../../forms/form'
 import TextField from '../../forms/TextField.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
 import { COMMUNITY, isUnit, OFFICE, toPlanRequest, type PlanFields } from './plan'
@@ -125,7 +126,7 @@ async function save() {
       </div>
       <select class="input" :aria-label="t.addConcerned" @change="addUnit">
         <option value="">{{ t.addConcerned }}</option>
-        <option v-for="unit in addableUnits" :key="unit.code" :value="unit.code">{{ nameOf(unit) }}</option>
+        <PlaceOptions :places="addableUnits" />
       </select>
     </header>
     <PlanUnit

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { communities } from '../../district/names'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { account, isOffered } from '../../session/session'
-import { nameOf } from '../../words/words'
 import { t } from './words'
 
 /** Lets district staff choose whose register they browse. */
@@ -11,9 +11,7 @@ const community = defineModel<string>({ required: true })
 <template>
   <div v-if="!account?.community">
     <select v-model="community" class="input" :aria-label="t.community">
-      <option v-for="each in communities.filter(isOffered)" :key="each.code" :value="each.code">
-        {{ nameOf(each) }}
-      </option>
+      <PlaceOptions :places="communities.filter(isOffered)" />
     </select>
   </div>
 </template>

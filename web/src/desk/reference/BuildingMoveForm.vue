@@ -4,6 +4,7 @@ import type { PlaceView } from '../../api/types'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import { nameOf } from '../../words/words'
@@ -22,9 +23,7 @@ const { values } = form
 
 const places = computed(() => activeRecords<PlaceView>('place'))
 const grids = computed(() => places.value.filter(({ tier }) => tier === 'grid'))
-const communityOptions = computed(() =>
-  toOptions(places.value.filter(({ code }) => grids.value.some(({ parent }) => parent === code))),
-)
+const withGrids = computed(() => places.value.filter(({ code }) => grids.value.some(({ parent }) => parent === code)))
 const gridOptions = computed(() => toOptions(grids.value.filter(({ parent }) => parent === values.community)))
 
 async function move() {
@@ -41,10 +40,11 @@ async function move() {
       v-model="values.community"
       name="community"
       :label="t.community"
-      :options="communityOptions"
       required
       @update:model-value="values.parent = ''"
-    />
+    >
+      <PlaceOptions :places="withGrids" />
+    </SelectField>
     <SelectField v-model="values.parent" name="parent" :label="t.grid" :options="gridOptions" required />
     <EffectiveDateField v-model="values.on" />
     <p>{{ t.whatFollows }}</p>

@@ -5,6 +5,7 @@ import type { PlaceView } from '../../api/types'
 import CheckboxField from '../../forms/CheckboxField.vue'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { toOptions, activeRecords, district, type Kind } from './data'
 import type { Fields } from './itemForm'
 import { t } from './words'
@@ -38,9 +39,10 @@ function resetParent() {
       v-model="fields.parent"
       name="parent"
       :label="t.fields.parent!"
-      :options="toOptions(communities)"
       required
-    />
+    >
+      <PlaceOptions :places="communities" />
+    </SelectField>
   </template>
   <TextField
     id="name-zh"

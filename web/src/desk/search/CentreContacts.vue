@@ -2,8 +2,8 @@
 import { ref } from 'vue'
 import { communities, readNames } from '../../district/names'
 import LocalOffices from '../../district/offices/LocalOffices.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { isOffered } from '../../session/session'
-import { nameOf } from '../../words/words'
 import { t } from './words'
 
 // Shows how to reach a community's service centre, which can find reports that the hotline may not search.
@@ -18,9 +18,7 @@ const community = ref('')
     <p class="soft">{{ t.askCentre }}</p>
     <select v-model="community" class="input" :aria-label="t.placeOfCase">
       <option value="">{{ t.placeOfCase }}</option>
-      <option v-for="each in communities.filter(place => isOffered(place))" :key="each.code" :value="each.code">
-        {{ nameOf(each) }}
-      </option>
+      <PlaceOptions :places="communities.filter(place => isOffered(place))" />
     </select>
     <LocalOffices v-if="community" :key="community" :place="community" />
   </section>

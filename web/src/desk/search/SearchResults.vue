@@ -5,12 +5,12 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { communities, readNames } from '../../district/names'
 import { foldWidth } from '../../lib/folding'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { navigate } from '../../router/router'
 import { hasRole, isOffered } from '../../session/session'
 import ItemRow from '../../ui/ItemRow.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import Tag from '../../ui/Tag.vue'
-import { nameOf } from '../../words/words'
 import { caseTableUrl } from '../cases/address'
 import { showCasesWith } from '../cases/filterState'
 import Highlighted from '../../ui/Highlighted.vue'
@@ -170,9 +170,7 @@ defineExpose({ move, back })
       @change="emit('refocus')"
     >
       <option value="">{{ t.chooseCommunity }}</option>
-      <option v-for="each in communities.filter(place => isOffered(place))" :key="each.code" :value="each.code">
-        {{ nameOf(each) }}
-      </option>
+      <PlaceOptions :places="communities.filter(place => isOffered(place))" />
     </select>
   </div>
   <div class="body">

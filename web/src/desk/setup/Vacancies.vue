@@ -10,7 +10,7 @@ defineProps<{ setup: Setup }>()
 <template>
   <section v-if="setup.vacancies.length">
     <h3>{{ t.vacancies }}</h3>
-    <p v-if="!setup.ready">{{ t.vacanciesHow }}</p>
+    <p>{{ setup.ready ? t.vacanciesWait : t.vacanciesHow }}</p>
     <ul>
       <li v-for="{ role, places } in setup.vacancies" :key="role">
         <details v-if="places?.length">

@@ -49,7 +49,7 @@ function detectProgress(
     case 'district':
       return { isDetected: !!district, summary: district }
     case 'places':
-      return { isDetected: grids > 0, summary: communities ? t.places(communities, grids) : '' }
+      return { isDetected: grids > 0, summary: communities ? t.places(communities, grids, setup.streets) : '' }
     case 'residents':
       return { isDetected: residents > 0, summary: residents ? t.residents(households, residents) : '' }
     case 'staff':

@@ -55,7 +55,10 @@ const zh = {
   untick: '改回待办',
   unsaved: '改动还没有保存，请先点“保存”。',
   list: (names: string[]): string => names.join('、'),
-  places: (communities: number, grids: number): string => `${communities}个社区、${grids}个网格`,
+  places: (communities: number, grids: number, streets = 0): string =>
+    streets
+      ? `${streets}个街道（镇）、${communities}个社区（村）、${grids}个网格`
+      : `${communities}个社区、${grids}个网格`,
   residents: (households: number, residents: number): string => `${households}户、${residents}人`,
   staff: (staff: number, invited: number): string => `${staff}个账号${invited ? `，${invited}人还没有设密码` : ''}`,
   outlined: (outlined: number, grids: number): string => `${grids}个网格中${outlined}个有边界`,
@@ -63,12 +66,13 @@ const zh = {
 
   vacancies: '这些岗位还没有人',
   vacanciesHow: '至少要有一名调度员和一名档案员才能受理。可以补进名单再导入一次，已有的人不会重复。',
+  vacanciesWait: '不影响开通：这些岗位的事先由区中心办理，有了人再补进名单。',
   vacant: {
     dispatcher: '没有调度员：上报的事没人分类',
     archivist: '没有档案员：结案的事没人归档',
     clerk: '没有服务中心工作人员的社区',
     grid_worker: '没有网格员的网格',
-    department: '没有经办人的部门',
+    department: '没有经办人的单位',
   } as Record<string, string>,
   howMany: (n: number): string => `${n}个`,
   toAccounts: '逐个邀请或修改',
@@ -171,7 +175,8 @@ const en: typeof zh = {
   untick: 'Mark as to do',
   unsaved: 'Save your change first.',
   list: names => names.join(', '),
-  places: (communities, grids) => `Communities: ${communities}, grids: ${grids}`,
+  places: (communities, grids, streets) =>
+    `${streets ? `Streets and towns: ${streets}, communities` : 'Communities'}: ${communities}, grids: ${grids}`,
   residents: (households, residents) => `Households: ${households}, residents: ${residents}`,
   staff: (staff, invited) => `${staff} accounts${invited ? `, ${invited} without a password yet` : ''}`,
   outlined: (outlined, grids) => `${outlined} of ${grids} grids outlined`,
@@ -180,12 +185,13 @@ const en: typeof zh = {
   vacancies: 'Vacant posts',
   vacanciesHow:
     'Reports need at least a dispatcher and an archivist. Add people to the list and import it again; nobody gets a second account.',
+  vacanciesWait: 'You can go live without them: the centre gets their work until you add somebody.',
   vacant: {
     dispatcher: 'No dispatcher: nobody classifies reports',
     archivist: 'No archivist: nobody archives closed cases',
     clerk: 'Communities without a clerk',
     grid_worker: 'Grids without a grid worker',
-    department: 'Departments without an officer',
+    department: 'Units without an officer',
   },
   howMany: n => `${n}`,
   toAccounts: 'Invite or change one person',

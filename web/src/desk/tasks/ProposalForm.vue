@@ -9,6 +9,7 @@ import ChoiceField from '../../forms/ChoiceField.vue'
 import { useForm } from '../../forms/form'
 import SelectField from '../../forms/SelectField.vue'
 import TextField from '../../forms/TextField.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { isOffered } from '../../session/session'
 import { localDay } from '../../time/calendar'
 import { nameOf } from '../../words/words'
@@ -45,7 +46,7 @@ const toOption = (each: { code: string; name_zh: string; name_en: string }) => (
   value: each.code,
   label: nameOf(each),
 })
-const offered = computed(() => communities.value.filter(isOffered).map(toOption))
+const offered = computed(() => communities.value.filter(isOffered))
 const isAboutPeople = computed(() => values.kind === 'list' || (values.kind === 'check' && values.subject === 'people'))
 
 async function send() {
@@ -69,8 +70,9 @@ async function send() {
 
 <template>
   <AppForm :form="form" :action="send" :submit-label="t.save">
-    <SelectField v-model="values.community" name="community" :label="t.community" :options="offered" required>
+    <SelectField v-model="values.community" name="community" :label="t.community" required>
       <option value="" disabled>{{ t.choose }}</option>
+      <PlaceOptions :places="offered" />
     </SelectField>
     <SelectField v-model="values.item" name="item" :label="t.item" :options="items.map(toOption)" required>
       <option value="" disabled>{{ t.choose }}</option>

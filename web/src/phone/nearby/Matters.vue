@@ -7,12 +7,13 @@ import { url } from '../../api/routes'
 import type { PublicMatter } from '../../api/types'
 import { t } from '../../case/public/words'
 import SelectField from '../../forms/SelectField.vue'
+import PlaceOptions from '../../pickers/PlaceOptions.vue'
 import { neighbourhood } from '../../place/neighbourhood'
 import { hasDesk } from '../../router/router'
 import { account } from '../../session/session'
 import { formatRelative } from '../../time/format'
 import Listing from '../../ui/Listing.vue'
-import { named, nameOf, words } from '../../words/words'
+import { named, words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { groupCategories } from './categoryGroups'
 import MatterMap from './MatterMap.vue'
@@ -110,9 +111,7 @@ function formatDetails(matter: PublicMatter): string {
       <div class="wrap filters">
         <SelectField v-model="selectedCommunity" :label="t.community" hide-label>
           <option value="">{{ t.district }}</option>
-          <option v-for="each in communities?.items" :key="each.code" :value="each.code">
-            {{ nameOf(each) }}
-          </option>
+          <PlaceOptions :places="communities?.items" />
         </SelectField>
         <button type="button" class="button" :aria-expanded="showsFilters" @click="showsFilters = !showsFilters">
           {{ t.filter(filterCount) }}

@@ -3,11 +3,11 @@ import { computed, ref } from 'vue'
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import { communities } from '../../../district/names'
+import PlaceOptions from '../../../pickers/PlaceOptions.vue'
 import { account } from '../../../session/session'
 import { localDay } from '../../../time/calendar'
 import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
-import { nameOf } from '../../../words/words'
 import { useBrowsedCommunity } from '../../browsedCommunity'
 import Draft from './Draft.vue'
 import { lastFinished, periodIn, periodKey, periodsUntil } from './periods'
@@ -43,7 +43,7 @@ async function onPosted() {
         </option>
       </select>
       <select v-else v-model="code" class="input" :aria-label="t.community">
-        <option v-for="each in communities" :key="each.code" :value="each.code">{{ nameOf(each) }}</option>
+        <PlaceOptions :places="communities" />
       </select>
     </template>
     <Draft

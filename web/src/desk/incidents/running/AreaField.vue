@@ -1,21 +1,15 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { communities, nameOfCode, readNames } from '../../../district/names'
+import { communities, readNames } from '../../../district/names'
 import FormField from '../../../forms/FormField.vue'
+import { toPlaceItem } from '../../../pickers/placeItems'
 import { isOffered, places } from '../../../session/session'
 import PickField from '../../../steps/PickField.vue'
-import { nameOf } from '../../../words/words'
 import { t } from './words'
 
 const chosen = defineModel<string[]>({ required: true })
 void readNames()
-const options = computed(() =>
-  [...communities.value, ...places.value].filter(isOffered).map(each => ({
-    key: each.code,
-    name: nameOf(each),
-    hint: each.tier === 'building' ? nameOfCode(each.parent) : '',
-  })),
-)
+const options = computed(() => [...communities.value, ...places.value].filter(isOffered).map(toPlaceItem))
 </script>
 
 <template>
