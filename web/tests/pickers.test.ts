@@ -5,6 +5,7 @@ import { findCategoryServing, selectableCategories } from '../src/district/categ
 import CategoryField from '../src/pickers/CategoryField.vue'
 import CategoryFinder from '../src/pickers/CategoryFinder.vue'
 import { toCategoryItems, toDepartmentItems } from '../src/pickers/items'
+import PlaceOptions from '../src/pickers/PlaceOptions.vue'
 import { categories } from '../src/session/session'
 import { labelItem } from '../src/ui/finder/item'
 import { rankItems } from '../src/ui/finder/ranking'
@@ -109,3 +110,15 @@ test('departments are found by their own numbers, which tell namesakes apart', (
 
 test('a purpose finds its category under any code, or none', () =>
   expect([findCategoryServing('errand'), findCategoryServing('general_enquiry')]).toEqual(['7', null]))
+
+test('a drop-down list has communities under their streets, and the directly governed ones first', () => {
+  const place = (code: string, tier: string, street?: string) => ({ code, tier, street, name_zh: code, name_en: code })
+  const places = [
+    ...[place('王村', 'community', '北山镇'), place('东风', 'community'), place('李村', 'community', '北山镇')],
+    place('北山镇', 'street'),
+  ]
+  const page = document.createElement('select')
+  mount(page, PlaceOptions, { places })
+  const shown = [...page.querySelectorAll('option')].map(each => [each.closest('optgroup')?.label, each.value])
+  expect(shown).toEqual([[undefined, '东风'], ...['北山镇', '王村', '李村'].map(each => ['北山镇', each])])
+})

@@ -312,3 +312,13 @@ test('Q narrows the reports by words that stay out of every address', async () =
   await waitFor(() => expect(list.rows()).toEqual(['pipe']))
   expect([location.href, ...list.received.map(({ path }) => path)].join()).not.toContain('leak')
 })
+
+test('one key gives a report to the street office of its place, and the next report keeps its own lead', async () => {
+  const reports = [report('a', 1, { street_office: 'QSZ' }), report('b', 2)]
+  await showTodos(Triage, { todos: [], reports }).opens('a')
+  await pressKeys('p', '1', 'p', '1')
+  expect([...pendingDecisions.values()].map(({ body }) => body)).toMatchObject([
+    { category: 'a1', lead: 'QSZ' },
+    expect.not.objectContaining({ lead: 'QSZ' }),
+  ])
+})

@@ -214,13 +214,15 @@ class ReferenceOutcome(msgspec.Struct, frozen=True, kw_only=True):
 
     `unlisted` counts the remaining ones. `unused_columns` are the headings of columns that are not imported.
     A district's own sheet says what it `holds`, and how its columns `match`; a sheet of categories is shown
-    in `categories` instead of `others`.
+    in `categories` instead of `others`. `streets` and `offices` name the new streets and their offices.
     """
 
     changed: int
     communities: tuple[CommunityAdditions, ...]
     others: tuple[ReferenceChange, ...]
     unused_columns: tuple[str, ...] = ()
+    streets: tuple[str, ...] = ()
+    offices: tuple[str, ...] = ()
     # Every row of a list of units, as it was understood.
     units: tuple[UnitRow, ...] | UnsetType = UNSET
     unlisted_departments: tuple[UnlistedDepartment, ...] | UnsetType = UNSET

@@ -23,7 +23,7 @@ _MAX_LISTED = 1000
 def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceOutcome:
     """Group the new grids by community, and list the other changes. `places` includes the new places."""
     grids: dict[str, list[str]] = {}
-    new, others = set(), []
+    new, others, new_streets = set(), [], []
     for change in loaded.changes:
         # The tier of a place never changes, so only a new place has this field.
         tier = next((each.after for each in change.fields if each.field == "tier"), None)
@@ -32,8 +32,13 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
             grids.setdefault(change.code, [])
         elif tier == Tier.GRID:
             grids.setdefault(places[change.code].parent or "", []).append(change.name_zh)
+        elif tier == Tier.STREET:
+            new_streets.append(change.name_zh)
         else:
             others.append(change)
+    # A list of places adds no other departments.
+    offices = [each for each in others if new_streets and each.kind is ReferenceKind.DEPARTMENT]
+    others = [each for each in others if each not in offices]
     numbers: dict[str, dict[str, str]] = {}
     for change in loaded.changes:
         if (place := places.get(change.code)) and place.number:
@@ -64,6 +69,8 @@ def summarise_changes(loaded: Loaded, places: Mapping[str, Place]) -> ReferenceO
         loaded.outcome,
         changed=len(loaded.changes),
         communities=communities,
+        streets=tuple(new_streets),
+        offices=tuple(each.name_zh for each in offices),
         others=tuple(others[:_MAX_LISTED]),
         unlisted=len(others[_MAX_LISTED:]),
         totals=_count_by_kind(loaded.changes),

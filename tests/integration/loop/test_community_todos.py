@@ -247,3 +247,15 @@ def test_the_parked_messages_of_a_service_are_one_row_of_the_operator(desk):
     assert find(desk, OPERATOR, "parked:notify")["count"] == 2
     change(desk, "notify", "DELETE FROM inbox_parked")
     assert owners(desk, "parked:notify") == {}
+
+
+def test_a_village_without_grids_or_buildings_asks_nobody_for_a_grid_worker(desk):
+    def add(tier, name, **more):
+        place = {"on": in_days(0)[:10], "tier": tier, "name_zh": name, **more}
+        return desk.post(OPERATOR, "/reference/places", place)["code"]
+
+    village = add("community", "柳树湾村")
+    first = add("grid", "第一网格", parent=village)
+    assert owners(desk, first) == {}
+    add("grid", "第二网格", parent=village)
+    assert owners(desk, first) == {OPERATOR: "vacant_grid"}

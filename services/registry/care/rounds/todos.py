@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, datetime, timedelta
 from uuid import UUID
 
+import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.engine import Database
@@ -29,6 +30,10 @@ from services.todos import build_todo, get_day_end
 # How long a grid worker has to catch up before the community is asked to step in.
 _GRACE = timedelta(days=3)
 _KEEPERS = (Role.CLERK, Role.COMMITTEE)
+_UNUSED = sa.text("""
+SELECT code FROM place AS grid WHERE code = ANY(:codes) AND NOT EXISTS (
+    SELECT FROM place WHERE parent IN (grid.code, grid.parent) AND code <> grid.code AND valid_to IS NULL)
+""")
 
 
 def _find_errands(connection: Connection, principal: Principal, now: datetime) -> Iterator[Todo]:
@@ -79,6 +84,7 @@ def _find_grids(connection: Connection, principal: Principal, now: datetime) -> 
     grids = _list_managed_grids(connection, principal, today)
     workers = group_present_workers(list_accounts_of_grids(connection, list(grids)), today)
     overdue = repository.count_overdue(connection, list(grids), before=today)
+    unused = _list_unused_grids(connection, [each for each in grids if not workers.get(each)])
     for grid, community in grids.items():
         is_vacant, place = not workers.get(grid), {"community": community, "grid": grid}
         kind = TodoKind.VACANT_GRID if is_vacant else TodoKind.UNATTENDED_GRID
@@ -87,8 +93,13 @@ def _find_grids(connection: Connection, principal: Principal, now: datetime) -> 
             yield build_todo(
                 kind, grid, get_day_end(due_on), due_at=get_day_end(due_on), count=count, **place
             )
-        elif is_vacant:
+        elif is_vacant and grid not in unused:
             yield build_todo(kind, grid, get_day_start(today), **place)
+
+
+def _list_unused_grids(connection: Connection, codes: list[str]) -> set[str]:
+    """Return the grids that stand for a whole village without buildings, which may have no grids at all."""
+    return set(connection.scalars(_UNUSED, {"codes": codes})) if codes else set()
 
 
 def _list_managed_grids(connection: Connection, principal: Principal, today: date) -> dict[str, str | None]:

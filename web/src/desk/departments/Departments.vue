@@ -49,7 +49,7 @@ const shownUsages = computed(() => {
     .filter(({ department: { name_zh, name_en, former, number = '' } }) =>
       `${name_zh} ${name_en} ${former} ${number}`.toLowerCase().includes(typed),
     )
-    .sort((a, b) => isExact(b) - isExact(a))
+    .sort((a, b) => isExact(b) - isExact(a) || Number(!!a.remit) - Number(!!b.remit))
 })
 const removedDepartments = computed(() =>
   (usages.value ?? []).map(each => each.department).filter(each => each.removed),

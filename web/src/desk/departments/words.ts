@@ -4,7 +4,7 @@ export const STREET_NAME = /街道|办事处|[镇乡](人民)?政府/
 
 const zh = {
   title: '部门管理',
-  how: '新增的部门马上可以在浏览器里接单，不需要安装软件。用不上的部门，先转出类别，再撤销。物业公司和街道办事处也在这里添加，再设定负责区域。',
+  how: '新增的部门马上可以在浏览器里接单，不需要安装软件。用不上的部门，先转出类别，再撤销。物业公司也在这里添加，再设定负责区域。街道办事处和镇政府随街道（镇）自动建立。',
   template: '下载部门表',
   fromFile: '导入本区的单位名单',
   find: '名称或编号',
@@ -88,7 +88,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Manage departments',
-  how: 'A new department takes orders in the browser at once, without software. To remove one, move its categories first. Add property companies and street offices here too, then set their places.',
+  how: 'A new department takes orders in the browser at once, without software. To remove one, move its categories first. Add property companies here too, then set their places. Every street has its office already.',
   template: 'Download the list',
   fromFile: 'Import the district’s list of units',
   find: 'Name or number',

@@ -82,10 +82,11 @@ function clearFile(event: Event) {
 }
 
 /** Return a text about the added `places`, and the number of other changes. */
-function summarize({ changed, communities }: ReferenceOutcome) {
+function summarize({ changed, communities, streets = [], offices = [] }: ReferenceOutcome) {
   const added = communities.filter(each => each.is_new).length
   const grids = communities.reduce((sum, each) => sum + each.grids.length, 0)
-  return { places: added + grids ? t.places(added, grids) : '', others: changed - added - grids }
+  const others = changed - added - grids - streets.length - offices.length
+  return { places: t.places(added, grids, streets.length), others }
 }
 const summary = computed(() => preview.value && summarize(preview.value))
 
@@ -261,6 +262,7 @@ async function applyImport() {
       <section v-if="preview && summary" role="status">
         <template v-if="summary.places">
           <h3>{{ t.wouldAdd(summary.places) }}</h3>
+          <p v-if="preview.offices?.length">{{ t.withOffices(preview.offices) }}</p>
           <AddedPlaces :communities="preview.communities" />
         </template>
         <h3 v-if="preview.categories && preview.changed">

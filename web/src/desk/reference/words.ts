@@ -166,13 +166,21 @@ const zh = {
   importing: '正在导入…离开本页也会继续。',
   progress: '进度',
   failed: '没能处理完，数据没有改动。请再试一次。',
-  places: (communities: number, grids: number): string =>
-    [communities && `${communities} 个社区`, grids && `${grids} 个网格`].filter(Boolean).join('、'),
+  withOffices: (names: string[]): string => `同时建立这些单位，用来接收工单：${names.join('、')}。`,
+  places: (communities: number, grids: number, streets: number): string =>
+    [
+      streets && `${streets} 个街道（镇）`,
+      communities && `${communities} 个社区${streets ? '（村）' : ''}`,
+      grids && `${grids} 个网格`,
+    ]
+      .filter(Boolean)
+      .join('、'),
   wouldAdd: (places: string): string => `将新增 ${places}`,
   added: (places: string): string => `已导入 ${places}。`,
   unused: (columns: string[]): string =>
     `这些列不会保存：${columns.join('、')}。社区和网格按名称识别，花名册、人员名单和边界文件里也请写名称。`,
   existing: '已有的社区',
+  inStreet: (count: number): string => `${count} 个社区（村）`,
   noGrids: '还没有网格',
   comma: '、',
   coordinatesOf: '经纬度的坐标系',
@@ -359,8 +367,10 @@ const en: typeof zh = {
   importing: 'Importing… This goes on if you leave the page.',
   progress: 'Progress',
   failed: 'It could not be finished, and nothing has changed. Please try again.',
-  places: (communities, grids) =>
+  withOffices: names => `Their offices are set up too, to take orders: ${names.join(', ')}.`,
+  places: (communities, grids, streets) =>
     [
+      streets && `${streets} ${streets === 1 ? 'street' : 'streets'}`,
       communities && `${communities} ${communities === 1 ? 'community' : 'communities'}`,
       grids && `${grids} ${grids === 1 ? 'grid' : 'grids'}`,
     ]
@@ -371,6 +381,7 @@ const en: typeof zh = {
   existing: 'on record',
   unused: columns =>
     `These columns are not kept: ${columns.join(', ')}. Communities and grids are known by their names, so use those in the roster, the staff list and the outlines too.`,
+  inStreet: count => `communities: ${count}`,
   noGrids: 'No grids yet',
   comma: ', ',
   coordinatesOf: 'System of longitudes and latitudes',

@@ -2,7 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '导入工作人员',
-  how: '每人一行：姓名、岗位，以及社区、网格或部门的名称。登录名和邮箱可以不填。',
+  how: '每人一行：姓名、岗位，以及街道（镇）、社区（村）、网格或部门的名称。登录名和邮箱可以不填。',
   postsHow:
     '岗位按平时的叫法填写，如网格员、社工、坐席员，模板里列有全部岗位。主任、科长等职务，按所在的社区或部门确定岗位；部门里的维修工、工程师等算作部门经办人。区中心的负责人请写明岗位，如“主任兼督查员”。',
   phoneHow: '手机号码只用来分清同名的人，不会保存，也不会用来发短信。',
@@ -68,7 +68,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Import staff',
-  how: 'One row for each person: name, post, and the name of the community, grid or department. Login and e-mail are optional.',
+  how: 'One row for each person: name, post, and the name of the street, community, grid or department. Login and e-mail are optional.',
   postsHow:
     'Write posts in the usual words, such as 网格员, 社工 or 坐席员; the template lists all posts. A title such as 主任 or 科长 counts by its community or department, and a trade such as 维修工 makes an officer of its department. For the head of the district’s centre, add a post: 主任兼督查员.',
   phoneHow: 'Phone numbers only tell namesakes apart. They are not stored, and get no text messages.',
