@@ -28,6 +28,8 @@ PROGRAM_NAME = "program"
 FURTHER_GRIDS = "further_grids"
 # In the scope of a community's staff: the dissolved units whose heir it is, in the same format.
 INHERITED = "inherited"
+# In the scope of a street office's staff: its street and then the places in it, in the same format.
+AREA = "area"
 # The department that stands for the community of a case.
 COMMUNITY_WORK = "COM"
 
@@ -56,6 +58,11 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
     def communities(self) -> tuple[str, ...]:
         """The caller's community, followed by the dissolved ones whose archives it has inherited."""
         return tuple(f"{self.scope.get('community', '')} {self.scope.get(INHERITED, '')}".split())
+
+    @property
+    def area(self) -> tuple[str, ...]:
+        """辖区: the street of the caller's street office, followed by its communities."""
+        return tuple(self.scope.get(AREA, "").split()) if self.has("department") else ()
 
     @property
     def is_program(self) -> bool:

@@ -150,7 +150,8 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
 
     `audience` is set only if it is narrower than the procedure's. `rescue` marks a hidden case that a rescuer
     handles; no department is excluded from such a case. `recused` are the departments that may not handle the
-    review of a petition, because it examines their answer.
+    review of a petition, because it examines their answer. `blames_street` marks words that find fault with
+    a street office, whatever their category.
     """
 
     procedure: Procedure = Procedure.REPAIR
@@ -160,6 +161,7 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     audience: CaseAudience | UnsetType = UNSET
     rescue: bool | UnsetType = UNSET
     recused: tuple[str, ...] | UnsetType = UNSET
+    blames_street: bool | UnsetType = UNSET
 
     @property
     def rules(self) -> Rules:
@@ -189,6 +191,11 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     def is_private(self) -> bool:
         """Whether the case is confidential, or not known to be an ordinary repair."""
         return self.confidential or not self.rules.public
+
+    @property
+    def is_open_to_street(self) -> bool:
+        """Whether the street office of the place may read the case without handling it."""
+        return not (self.is_private or self.blames_street)
 
     @property
     def is_kept_from_family(self) -> bool:

@@ -23,7 +23,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     the register and has signed in by `phone` or by `lookup_code`. `phone_unconfirmed_since` is when staff
     entered a phone number that is still unconfirmed; the session cannot open confidential reports made before
     that time. `shares_number` means that others have the resident's phone number too; the session then opens
-    only the private matters that it has reported or got a code for.
+    only the private matters that it has reported or got a code for. `street` is that of a street office.
     """
 
     account_id: str
@@ -32,6 +32,7 @@ class Account(msgspec.Struct, frozen=True, kw_only=True):
     community: str | None
     grid: str | None
     department: str | None
+    street: str | msgspec.UnsetType = msgspec.UNSET
     shared_phone: bool = False
     shares_number: bool | msgspec.UnsetType = msgspec.UNSET
     further_grids: tuple[str, ...] = ()

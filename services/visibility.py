@@ -23,7 +23,11 @@ _SEES_HIDDEN = AUDIENCES[CaseAudience.HIDDEN].sees
 
 
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
-    """The facts of a case that decide who sees it. `is_call` is true if the hotline took the report."""
+    """The facts of a case that decide who sees it.
+
+    `is_call` is true if the hotline took the report. `is_kept_from_street` marks the alarm of a watch, and a
+    case at a place that nobody has confirmed. Only intake knows these two, so the gateway asks it first.
+    """
 
     grid: str | None
     community: str | None
@@ -33,6 +37,7 @@ class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
     submitter_id: UUID | None = None
     departments: tuple[str, ...] = ()
     is_call: bool = False
+    is_kept_from_street: bool = False
     restriction: Restriction = UNRESTRICTED
 
 
@@ -42,6 +47,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     `inherited` lists the dissolved communities whose cases have passed to `community`. `reporter_id` grants
     the cases that this account has reported or supports, `department` those that it handles, and `calls`
     those that the hotline has taken. Each case's restriction narrows all this by the caller's `roles`.
+    `area` lists the places of a street office, which `oversees` their cases without being their staff.
 
     Somebody else may be using a resident's session. It then opens only the secret cases in `secrets`, or
     those reported after `secrets_after`. A case is secret if a clerk may not read it or, if she
@@ -54,6 +60,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     grids: tuple[str, ...] = ()
     reporter_id: UUID | None = None
     department: str | None = None
+    area: tuple[str, ...] = ()
     calls: bool = False
     roles: frozenset[str] = frozenset()
     secrets: tuple[UUID, ...] | None = None
@@ -84,6 +91,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
             community=self.community if in_community else None,
             inherited=self.inherited if in_community else (),
             grids=self.grids if Role.GRID_WORKER in held else (),
+            area=self.area if Role.DEPARTMENT in held else (),
             calls=self.calls and Role.HOTLINE in held,
         )
 
@@ -96,6 +104,10 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
         if self.shares_number:
             return at.restriction.is_kept_from_family
         return at.restriction.confidential or Role.CLERK not in at.restriction.rules.reads
+
+    def oversees(self, at: AccessScope) -> bool:
+        """Return whether a street office reads a case for lying in its area. That gives no right to act."""
+        return at.community in self.area and at.restriction.is_open_to_street and not at.is_kept_from_street
 
     def sees(self, at: AccessScope) -> bool:
         """Return whether the caller sees a case as its reporter or as staff."""
@@ -150,6 +162,7 @@ def get_visibility(principal: Principal) -> Visibility:
         grids=principal.grids,
         reporter_id=principal.account,
         department=principal.department if principal.has(Role.DEPARTMENT) else None,
+        area=principal.area,
         calls=True,
         roles=principal.roles,
         secrets=principal.private_cases,

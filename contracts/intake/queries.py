@@ -469,6 +469,7 @@ class GetOverview(IntakeQuery[Overview]):
 
     method: ClassVar[str] = "overview"
     community: Annotated[Code, described("Only this community; its own staff may ask too.")] | None = None
+    street: Annotated[Code, described("Only this street; its office may ask too.")] | None = None
 
 
 class GetLogHead(IntakeQuery[LogHead]):

@@ -113,7 +113,7 @@ class AccountOpened(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LocalStaffChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """A grid's workers, or a community's clerks and committee, by their encrypted names."""
+    """The encrypted names of a grid's workers, a community's clerks and committee, or a street's staff."""
 
     type: ClassVar[str] = "registry.local_staff.changed.v1"
     code: str

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
-from chassis.principal import INHERITED, Principal
+from chassis.principal import AREA, INHERITED, Principal
 from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.organisation import Reorganised
 from contracts.vocabulary import Role
@@ -36,6 +36,15 @@ class Reorganisations:
             self._known = response
             for each in self._on_change:
                 each()
+
+    def get_area(self, roles: Sequence[str], department: str | None) -> tuple[str, ...]:
+        """Return the street and the communities of a street office's staff; nothing for anybody else."""
+        return self._known.areas.get(department or "", ()) if Role.DEPARTMENT in roles else ()
+
+    def extend_scope(self, roles: Sequence[str], scope: dict[str, str]) -> dict[str, str]:
+        """Return a session's scope with what follows from the tree of places."""
+        area = self.get_area(roles, scope.get("department"))
+        return scope | self.inherited(roles, scope) | ({AREA: " ".join(area)} if area else {})
 
     def inherited(self, roles: Sequence[str], scope: dict[str, str]) -> dict[str, str]:
         """Return the extra scope of a community's staff: the dissolved units whose archives they hold."""

@@ -278,6 +278,11 @@ class Sessions:
         caller = cached.caller
         return caller if caller.session.expires_at > datetime.now(UTC) else None
 
+    def add_street(self, account: Account) -> Account:
+        """Return an account with its street, if it works for a street office."""
+        area = self._reorganisations.get_area(account.roles, account.department)
+        return msgspec.structs.replace(account, street=area[0]) if area else account
+
     def postpone_lock(self, session: Session, idle_limit: timedelta | None) -> Session:
         """Set an unlocked session to lock after `idle_limit` from now, or never; return the session."""
         if session.is_locked:
@@ -417,7 +422,7 @@ class Sessions:
                     self._cache.pop(token_hash, None)
 
     def _add_to_cache(self, session: Session, revision: int) -> _CachedCaller:
-        scope = session.scope | self._reorganisations.inherited(session.roles, session.scope)
+        scope = self._reorganisations.extend_scope(session.roles, session.scope)
         principal = Principal(subject=session.account_id, roles=frozenset(session.roles), scope=scope)
         caller = Caller(session, principal, is_confirmed=session.revision >= revision)
         cached = _CachedCaller(caller, self._monotonic() + CACHED_S, revision)

@@ -100,9 +100,9 @@ def read(body: bytes) -> list[AnyChange]:
 def concerns(principal: Principal, change: News) -> bool:
     """Return whether to send a change to a principal.
 
-    A change of a case goes to the reporter, the staff of its grid and community, its departments and the
-    district's staff. A change of a decision goes to its community and the district's staff. A new message
-    goes to its recipients.
+    A change of a case goes to the reporter, the staff of its grid and community, its departments, its
+    street if that may read it, and the district's staff. A change of a decision goes to its community and
+    the district's staff. A new message goes to its recipients.
     """
     if isinstance(change, NewMessage):
         return principal.subject in change.recipients
@@ -117,6 +117,7 @@ def concerns(principal: Principal, change: News) -> bool:
         or (principal.has(*_COMMUNITY) and scope.get("community") == change.community)
         or (principal.has(Role.GRID_WORKER) and change.grid in principal.grids)
         or (principal.has(Role.DEPARTMENT) and scope.get("department") in _list_involved_departments(change))
+        or (change.community in principal.area and change.restriction.is_open_to_street)
         # A change does not say whether its case is an earlier confidential one.
         or (
             principal.subject in map(str, (change.reporter_id, change.submitter_id))

@@ -199,9 +199,9 @@ def search(body: dict[str, Any]) -> Response:
 
     Residents and homes are searched within one community, or a grid worker's grids. Dispatchers and
     inspectors find homes, but no residents. Each resident who is returned is logged, once a day. A department
-    finds its orders, and the hotline its calls, also by a city ticket's number. Confidential reports,
-    complaints, petitions and disputes are found by their number only, since their text may contain the name
-    that was typed.
+    finds its orders, a street office also the cases of its area, and the hotline its calls, also by a city
+    ticket's number. Confidential reports, complaints, petitions and disputes are found by their number only,
+    since their text may contain the name that was typed.
     """
     current = _Search(SearchRequest(**body))
     wanted = current.request.group
@@ -229,7 +229,7 @@ def _list_text_parts(current: _Search) -> Iterator[_Part]:
     if has(Role.HOTLINE):
         yield _Part(current.find_calls, (SearchGroup.CASES,))
         yield _Part(current.find_historical, (SearchGroup.HISTORICAL,))
-    elif has(*_READ_CASES):
+    elif has(*_READ_CASES) or current.principal.area:
         yield _Part(current.find_cases, (SearchGroup.CASES,))
     if has(Role.DEPARTMENT):
         yield _Part(current.find_orders, (SearchGroup.ORDERS,))
@@ -246,8 +246,8 @@ def _list_text_parts(current: _Search) -> Iterator[_Part]:
 
 
 def _cut_groups(results: SearchResults, limit: int) -> SearchResults:
-    """Cut each group to `limit`, and list a case that is among the residents' matters only there."""
-    listed = {each.case_id for each in results.matters}
+    """Cut each group to `limit`, and list a case that is among the matters or orders only there."""
+    listed = {each.case_id for each in results.matters} | {each.case_id for each in results.orders}
     longer = [group for group in SearchGroup if len(getattr(results, group)) > limit]
     results = replace(results, **{str(group): getattr(results, group)[:limit] for group in longer})
     cases = tuple(each for each in results.cases if each.case_id not in listed)

@@ -6,7 +6,8 @@ import socket
 import time
 import wave
 from collections import defaultdict
-from contextlib import ExitStack, suppress
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any, NamedTuple
@@ -259,6 +260,18 @@ class Scene:
 
     def _add_resident(self, name: str, household: str) -> None:
         self._add(name, signed_in(self.district, self.registered(household)[1]))
+
+    @contextmanager
+    def in_a_street(self) -> Iterator[str]:
+        """Put the community under a street, whose officer is the reader `street`; yield its office's code."""
+        move = {"code": COMMUNITY, "on": self.today}
+        self.change(self.operator, "/reference/places", move | {"parent": "s02"})
+        try:
+            self._add("street", self.district.person("officer-yljd"))
+            yield "YLJD"
+        finally:
+            district = self.ids["number"][0].partition("-")[0]
+            self.change(self.operator, "/reference/places", move | {"parent": district})
 
     def _add_worker(self, name: str) -> None:
         login, base = f"worker.{uuid4().hex[:8]}", f"{self.district.base}{API}"

@@ -10,10 +10,12 @@ from contextlib import ExitStack
 import pytest
 
 from tests.e2e.conftest import District
+from tests.e2e.district import a_report
 from tests.e2e.phone import Handset
 from tests.e2e.planting import (
     ANSWER,
     APPLICATION,
+    CATEGORY,
     COMMUNITY,
     CONTACT,
     DIARY,
@@ -28,6 +30,7 @@ from tests.e2e.planting import (
     REPORT,
     WORDS,
     Scene,
+    Words,
     posted,
 )
 from tests.e2e.searching import Search, reading_routes
@@ -37,6 +40,7 @@ pytestmark = pytest.mark.slow
 OUTSIDERS = ("neighbour", "flatmate", "supporter", "follower", "volunteer", "public")
 OWN_CASE = {REPORT, ANSWER, RECORDING, "report's photo", "answer's photo"}
 MERGED_CASE = {MERGED, "merged report's photo"}
+COMPLAINT = Words("欧阳麒麟麓", "753栋2468室", "12041852963")
 EVERYTHING = {*OWN_CASE, *MERGED_CASE, DIARY, ERRAND, HELP, HELP_ADDRESS}
 
 
@@ -106,6 +110,24 @@ def test_no_planted_name_flat_or_number_leads_the_desks_search_to_the_dispute(
         assert not [each for each in (scene.dispute, *WORDS[MEDIATION]) if each in str(found)], q
         if q == applicant["name"]:
             assert (scene.application in str(found)) is login.startswith("clerk")
+
+
+def test_a_street_finds_the_repairs_of_its_area_and_no_complaint_about_itself(scene: Scene) -> None:
+    dispatcher, resident = scene.district.person("dispatcher"), scene.readers["applicant"].person
+    with scene.in_a_street() as office, pytest.MonkeyPatch.context() as patch:
+        # One is declared, and the other is filed as a repair.
+        texts = (COMPLAINT.text, f"镇政府一直不管，{COMPLAINT.text}")
+        declared, filed = (
+            posted(resident, "/cases", a_report(grid=GRID, category=None, text=text) | more)["case_id"]
+            for text, more in zip(texts, ({"complaint": True}, {"separate": True}), strict=True)
+        )
+        posted(dispatcher, f"/cases/{declared}/accused", {"accused_department": office})
+        scene.change(dispatcher, f"/cases/{filed}/classification", {"category": CATEGORY})
+        # Not even their ids may show, in a list or in a live update.
+        patch.setitem(scene.words, "complaint", (*COMPLAINT, declared, filed))
+        patch.setitem(scene.ids, "case_id", [*scene.ids["case_id"], declared, filed])
+        assert_finds(scene, "street", OWN_CASE | MERGED_CASE)
+    assert_finds(scene, "street", set())
 
 
 def test_a_resident_finds_the_application_and_the_dispute_taken_for_her(scene: Scene) -> None:

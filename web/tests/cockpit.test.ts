@@ -49,9 +49,9 @@ const square = (code: string, tier: string, x: number) => ({
 function show(
   component: Component,
   props: () => object,
-  { roles = ['inspector'], isWall = false, features = [] as object[], todos = [] as object[] } = {},
+  { roles = ['inspector'], isWall = false, features = [] as object[], todos = [] as object[], street = '' } = {},
 ) {
-  account.value = { roles, community: 'c0' } as typeof account.value
+  account.value = { roles, community: 'c0', street } as typeof account.value
   onTestFinished(() => void (account.value = null))
   const state = { closed: 12 }
   const { received } = fakeServer(({ path }) => {
@@ -126,6 +126,12 @@ test('a clerk asks for nothing of the district, and her figures lead to her comm
   await waitFor(() => expect(page.textContent).toMatch(/95.0%.*供热管道抢修/))
   await waitFor(() => expect(new Set(paths())).toEqual(new Set(['/figures', '/incidents', '/desks/todos'])))
   for (const link of links().filter(each => each.startsWith('/desk/cases'))) expect(link).toContain('=c0')
+})
+
+test('a street office gets the results of its street, and they lead to its cases', async () => {
+  const { page, links } = show(Results, () => ({ ranges, revision: '' }), { roles: ['department'], street: 'c0' })
+  await waitFor(() => expect(page.textContent).toMatch(/95.0%/))
+  for (const link of links()) expect(link).toContain('scope=street')
 })
 
 test('the wall has no link, no words from reports, and no rescuer of a private danger', async () => {

@@ -291,13 +291,14 @@ class StaffList(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Reorganised(msgspec.Struct, frozen=True, kw_only=True):
-    """The units whose archives each community has inherited.
+    """The units whose archives each community has inherited, and the `areas` of street offices.
 
     `count` increases with each reorganisation in force and each change of an elected committee.
     """
 
     count: int
     inherited: dict[str, tuple[str, ...]]
+    areas: dict[str, tuple[str, ...]] = {}
 
 
 class Period(msgspec.Struct, frozen=True, kw_only=True):

@@ -21,9 +21,7 @@ from gateway.routing.routes import Routes
 from gateway.schemas.derived import query_of
 
 routes = Routes("figures", "Figures, rankings and the archive's log.")
-_DISTRICT_OR_COMMUNITY = only(
-    Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, Role.CLERK, Role.COMMITTEE
-)
+_SUPERVISORS = (Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR, Role.OPERATOR, Role.CLERK, Role.COMMITTEE)
 
 routes.query("/figures", GetFigures, PUBLIC, public_api=True)
 routes.query("/figures/ranking", RankCommunities, PUBLIC)
@@ -36,7 +34,7 @@ routes.query("/archive/log/leaves", ListLogLeaves, PUBLIC, public_api=True)
     "GET",
     "/figures/grids",
     # A grid has one worker, so its figures are only for those who are responsible for grids.
-    _DISTRICT_OR_COMMUNITY,
+    only(*_SUPERVISORS),
     query=query_of(GetFigures, without=("scope", "cut_on")),
     answer=Figures,
 )
@@ -45,14 +43,20 @@ def grid_figures(query: dict[str, Any]) -> Response:
     return answer(send_query(GetFigures(scope="grid", **query)))
 
 
-@routes.view("GET", "/figures/overview", _DISTRICT_OR_COMMUNITY, query=query_of(GetOverview), answer=Overview)
+@routes.view(
+    "GET",
+    "/figures/overview",
+    only(*_SUPERVISORS, Role.DEPARTMENT),
+    query=query_of(GetOverview),
+    answer=Overview,
+)
 def overview(query: dict[str, Any]) -> Response:
     """Return the district overview: waiting cases at each step, overdue cases and handling times.
 
     Requests for the district within a quarter of a second share one result. A community's staff get only the
-    overview of their `community`.
+    overview of their `community`, and a street office that of its `street`.
     """
     asked = GetOverview(**query)
-    if asked.community is not None or not DISTRICT.allows(principal().roles):
+    if asked != GetOverview() or not DISTRICT.allows(principal().roles):
         return answer(send_query(asked))
     return app_services().overview.get(lambda: PreparedResponse.of(send_query(asked))).answer()

@@ -210,7 +210,8 @@ def open_wechat_session(body: dict[str, Any]) -> Response:
 def who_am_i() -> Response:
     """Return the account that is signed in, with its roles and its place."""
     session = caller().session
-    response = answer(Me(kind=session.kind, expires_at=session.expires_at, account=session.account()))
+    account = app_services().sessions.add_street(session.account())
+    response = answer(Me(kind=session.kind, expires_at=session.expires_at, account=account))
     if COOKIE in request.cookies and "Authorization" not in request.headers:
         set_cookie(response, request.cookies[COOKIE], session)
     return response
@@ -289,6 +290,7 @@ def start_session(
         app_services().sessions.revoke(earlier.session)
     elif earlier is not None and account.shares_number and earlier.principal.subject == account.account_id:
         app_services().sessions.add_private_cases(session, earlier.principal.private_cases or ())
+    account = app_services().sessions.add_street(account)
     opened = SessionOpened(
         token=token, expires_at=session.expires_at, account=account, locks_at=session.locks_at or UNSET
     )

@@ -9,7 +9,7 @@ from chassis.processing.queries import answer
 from contracts.dispatch.queries import GetLedger
 from contracts.dispatch.views import DeadlineView, Ledger
 from services.dispatch.work_order import reads
-from services.dispatch.work_order.visibility import may_see, sees_party
+from services.dispatch.work_order.visibility import may_follow, sees_party
 
 _LEDGER = sa.text(
     "SELECT order_id, cycle, party, due_at, reason, granted_at AS recorded_at, calendar_version, provisional "
@@ -22,7 +22,7 @@ def list_deadlines_of_case(database: Database, principal: Principal, query: GetL
     with database.reading() as connection:
         found = {each.order.id: each for each in reads.list_of_case(connection, query.case_id)}
         rows = connection.execute(_LEDGER, {"case_id": query.case_id}).mappings().all()
-    seen = {order_id: each.order for order_id, each in found.items() if may_see(principal, each)}
+    seen = {order_id: each.order for order_id, each in found.items() if may_follow(principal, each)}
     items = tuple(
         msgspec.convert(row, DeadlineView)
         for row in rows

@@ -38,7 +38,7 @@ from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State, Step
 from services.dispatch.work_order.offering import is_designated_after
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.visibility import build_view, filter_history, may_read, may_see
+from services.dispatch.work_order.visibility import build_view, filter_history, may_follow, may_read, may_see
 from services.dispatch.work_order.work_order import WorkOrder
 from services.refusals import UnknownDepartment
 from services.visibility import SEES_DISTRICT
@@ -122,7 +122,7 @@ def list_orders_of_case(database: Database, principal: Principal, query: ListOrd
     with database.reading() as connection:
         found, now = reads.list_of_case(connection, query.case_id), cell_now(connection)
         views = _build_views_with_history(
-            connection, principal, [each for each in found if is_hotline or may_see(principal, each)], now
+            connection, principal, [each for each in found if is_hotline or may_follow(principal, each)], now
         )
     return OrderPage(items=views, next_cursor=None)
 
@@ -131,7 +131,7 @@ def list_result_texts(database: Database, principal: Principal, query: ListResul
     """Return the results of the given orders that the caller may see."""
     with database.reading() as connection:
         found = reads.list_completed(connection, query.order_ids)
-    seen = (each for each in found if may_see(principal, each) and may_read(principal, each))
+    seen = (each for each in found if may_follow(principal, each) and may_read(principal, each))
     return ResultTexts(texts={each.order.id: each.papers.result_text or "" for each in seen})
 
 

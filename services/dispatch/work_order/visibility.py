@@ -38,13 +38,22 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
     return find_own_party(principal, order) is not None or get_visibility(principal).sees(_build_scope(found))
 
 
+def may_follow(principal: Principal, found: OrderDetails) -> bool:
+    """Return whether the caller may see an order as part of its case, as a street office may in its area."""
+    return may_see(principal, found) or _oversees(principal, found)
+
+
+def _oversees(principal: Principal, found: OrderDetails) -> bool:
+    return not found.order.sandbox and get_visibility(principal).oversees(_build_scope(found))
+
+
 def may_read(principal: Principal, found: OrderDetails) -> bool:
     """Return whether a caller who sees an order may also read its results and other texts."""
     order, access = found.order, found.order.restriction
     readers = CENTRE | {Role.HOTLINE} if access.keeps_result_at_centre(order.urgency) else access.rules.reads
     # Only intake knows which calls the hotline took, so the gateway asks it first.
     reads = get_visibility(principal).narrow_to(readers).sees(_build_scope(found, is_call=True))
-    return reads or find_own_party(principal, order) is not None
+    return reads or find_own_party(principal, order) is not None or _oversees(principal, found)
 
 
 def _build_scope(found: OrderDetails, *, is_call: bool = False) -> AccessScope:

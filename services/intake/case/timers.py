@@ -20,8 +20,7 @@ from services.intake.case.model.seal import SALT_BYTES
 from services.intake.case.model.states import State
 from services.intake.case.steps import archiving, restoring, triage
 from services.intake.case.store.repository import CaseStore, StoredTimelines, Timeline, WaitStore
-from services.intake.case.store.saving import is_followed, save
-from services.vacancies import load_vacancies
+from services.intake.case.store.saving import is_followed, list_vacant_roles, save
 
 log = structlog.get_logger()
 _BATCH_SIZE = 100
@@ -33,7 +32,7 @@ _WITH_OPEN_WAIT = (
     "WHERE case_id IN (SELECT case_id FROM case_wait WHERE also_for IS NULL) ORDER BY case_id FOR UPDATE"
 )
 _FOLLOWED_UP = sa.text("""
-SELECT case_id, grid, community, coalesce(interests -> 'vacant_roles', '[]') AS vacant
+SELECT case_id, grid, community, lead, coalesce(interests -> 'vacant_roles', '[]') AS vacant
 FROM case_wait JOIN cases USING (case_id) WHERE case_wait.state IN ('answered', 'checked')
 """)
 _MERGED_INTO_CANCELLED = """
@@ -95,11 +94,10 @@ def follow_vacancies(database: Database) -> None:
 
 def _follow_vacancies_of_batch(database: Database) -> int:
     with database.writing(Context.for_system()) as uow:
-        vacancies = load_vacancies(uow)
         outdated = [
             row.case_id
             for row in uow.connection.execute(_FOLLOWED_UP)
-            if tuple(row.vacant) != vacancies.list_roles_at(row.grid, row.community)
+            if tuple(row.vacant) != list_vacant_roles(uow, row.grid, row.community, row.lead)
         ]
         cases = uow.store(CaseStore).lock_unlocked(outdated[:_BATCH_SIZE])
         for case in cases:

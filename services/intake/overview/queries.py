@@ -1,6 +1,6 @@
 """Query handlers for the district overview."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from itertools import pairwise
 
@@ -8,12 +8,14 @@ from sqlalchemy import Connection
 
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
+from chassis.data.sql import equals_any
 from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.intake.queries import GetOverview
 from contracts.intake.views.figures import GroupCount, Overview, PeriodCount, RankedGroup, StepCount
+from services.intake.case.access.conditions import is_visible
 from services.intake.case.model.states import SIX_STEPS, State
 from services.intake.figures import reads as figure_reads
 from services.intake.figures.formulas import OVERDUE, Figure, RankingEntry, compute_ratio, rank_groups
@@ -36,16 +38,22 @@ MAX_PAGE_SIZE = 100
 
 def get_overview(database: Database, principal: Principal, query: GetOverview) -> Overview:
     """Return the overview, including every committed step. Raises: Forbidden."""
-    if not get_visibility(principal).covers(query.community):
+    visibility = get_visibility(principal)
+    if not (visibility.covers(query.community) or query.street in visibility.area[:1]):
         raise Forbidden
     # A screen reloads because something has changed, so the change must not wait for the timers' next run.
     refresh_current_cases(database)
     project_all(database)
     with database.reading() as connection:
         now = cell_now(connection)
-        if query.community is None:
+        if query.community is not None and visibility.covers(query.community):
+            return _compute_local_overview(connection, [query.community], visibility, now=now)
+        if query.street is None:
             return compute_overview(connection, now=now)
-        return _compute_community_overview(connection, query.community, get_visibility(principal), now=now)
+        within = (
+            code for code, street in load_regrouping(connection).streets.items() if street == query.street
+        )
+        return _compute_local_overview(connection, [query.street, *within], visibility, now=now)
 
 
 def compute_overview(connection: Connection, *, now: datetime) -> Overview:
@@ -70,13 +78,14 @@ def compute_overview(connection: Connection, *, now: datetime) -> Overview:
     )
 
 
-def _compute_community_overview(
-    connection: Connection, community: str, visibility: Visibility, *, now: datetime
+def _compute_local_overview(
+    connection: Connection, places: Sequence[str], visibility: Visibility, *, now: datetime
 ) -> Overview:
-    """Compute a community's overview. It must not betray a complaint to the staff whom it is hidden from."""
+    """Compute the overview of a community or a street, without betraying what the caller cannot see."""
     tomorrow = to_local_day(now) + A_DAY
-    conditions = (current.c.community == community, reads.is_current_case_visible(visibility))
+    conditions = (equals_any(current.c.community, places), reads.is_current_case_visible(visibility))
     standing = reads.count_by_group(connection, *conditions, now=now, tomorrow=get_day_start(tomorrow))
+    dangers = reads.list_live_dangers(connection, is_visible(visibility))
     return Overview(
         at=now,
         steps=tuple(_count_by_step(standing.states, archived=0)),
@@ -87,10 +96,10 @@ def _compute_community_overview(
         until=tomorrow,
         completion=(),
         on_time=(),
-        days=_count_by_period(connection, "day", list_last_days(tomorrow, DAYS), community),
-        months=_count_by_period(connection, "month", list_last_months(tomorrow, MONTHS), community),
+        days=_count_by_period(connection, "day", list_last_days(tomorrow, DAYS), places),
+        months=_count_by_period(connection, "month", list_last_months(tomorrow, MONTHS), places),
         moved=(),
-        dangers=tuple(each for each in reads.list_live_dangers(connection) if each.community == community),
+        dangers=tuple(each for each in dangers if each.community in places),
     )
 
 
@@ -135,9 +144,9 @@ def _rank_scope(
 
 
 def _count_by_period(
-    connection: Connection, time: str, periods: list[Period], community: str | None = None
+    connection: Connection, time: str, periods: list[Period], places: Sequence[str] = ()
 ) -> tuple[PeriodCount, ...]:
-    found = reads.count_reports_by_time(connection, time, since=periods[0].since, community=community)
+    found = reads.count_reports_by_time(connection, time, since=periods[0].since, communities=places)
     return tuple(
         PeriodCount(since=each.since, until=each.until, **found.get(each.since, ReportCounts())._asdict())
         for each in periods

@@ -1,6 +1,6 @@
 """Read-only SQL for the overview."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from typing import NamedTuple
 
@@ -153,19 +153,24 @@ class ReportCounts(NamedTuple):
 
 
 def count_reports_by_time(
-    connection: Connection, time: str, *, since: date, community: str | None
+    connection: Connection, time: str, *, since: date, communities: Sequence[str]
 ) -> dict[date, ReportCounts]:
-    """Return the report counts by `day` or `month`, of a community or else of the district."""
-    scope, groups = Scope.DISTRICT, [WHOLE_DISTRICT]
-    if community is not None:
-        scope, groups = Scope.COMMUNITY, [community]
-        if community in (places := load_regrouping(connection)).redrawn:
-            scope, groups = Scope.GRID, places.list_grids(community)
+    """Return the report counts by `day` or `month`, of some communities or else of the district."""
+    groups = {Scope.DISTRICT: [WHOLE_DISTRICT]}
+    if communities:
+        places = load_regrouping(connection)
+        groups = {
+            Scope.COMMUNITY: [each for each in communities if each not in places.redrawn],
+            Scope.GRID: [grid for each in communities for grid in places.list_grids(each)],
+        }
     row = {"day": figures.sums, "month": figures.months}[time].c
     reported = row.headline + row.others + row.disputes + row.petitions + row.spot
+    is_counted = (
+        sa.and_(row.scope == scope.value, equals_any(row.grp, codes)) for scope, codes in groups.items()
+    )
     query = (
         sa.select(row[time], *map(sa.func.sum, (reported, row.headline, row.headline_closed)))
-        .where(row.scope == scope.value, equals_any(row.grp, groups), row[time] >= since)
+        .where(sa.or_(*is_counted), row[time] >= since)
         .group_by(row[time])
     )
     return {first: ReportCounts(*counts) for first, *counts in connection.execute(query)}
@@ -188,6 +193,6 @@ def list_latest_movements(connection: Connection, limit: int) -> tuple[Movement,
     return tuple(moves.values())[:limit]
 
 
-def list_live_dangers(connection: Connection) -> tuple[LiveDanger, ...]:
+def list_live_dangers(connection: Connection, *conditions: Condition) -> tuple[LiveDanger, ...]:
     """Return the dangers that no rescuer has answered, except possible dangers that their reporters deny."""
-    return tuple(fetch_values(connection, LiveDanger, _DANGERS))
+    return tuple(fetch_values(connection, LiveDanger, _DANGERS.where(*conditions)))

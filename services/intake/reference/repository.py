@@ -92,11 +92,13 @@ grid_change = sa.Table(
 _PLACES = (
     "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, "
     "CASE WHEN street.code IS NULL THEN above.parent ELSE street.parent END, "
-    "place.street_name, place.number, place.has_moved, own.sealed_names, parents.sealed_names "
+    "place.street_name, place.number, place.has_moved, own.sealed_names, parents.sealed_names, "
+    "street.code, streets.sealed_names "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
     "LEFT JOIN places AS street ON street.code = above.parent AND street.tier = 'street' "
     "LEFT JOIN local_staff AS own ON own.code = place.code "
     "LEFT JOIN local_staff AS parents ON parents.code = place.parent "
+    "LEFT JOIN local_staff AS streets ON streets.code = street.code "
     "WHERE place.code = ANY(%(codes)s)"
 )
 # A remit has the communities of its streets, and a street of which it has every community.
@@ -150,9 +152,10 @@ class PlaceStore(TableStore[str, Place], table=places, upsert=True):
     def load_many(self, keys: list[str]) -> dict[str, Place]:
         """Read places, each with the code of its grandparent and the names of its staff."""
         found = {}
-        for *columns, own, parents in direct.rows(self.connection, _PLACES, {"codes": keys}):
+        for *columns, own, parents, street, streets in direct.rows(self.connection, _PLACES, {"codes": keys}):
             code, _, parent, *_ = columns
-            staff = (open_names(code, own) if own else ()) + (open_names(parent, parents) if parents else ())
+            sealed = ((code, own), (parent, parents), (street, streets))
+            staff = tuple(name for place, names in sealed if names for name in open_names(place, names))
             fields = zip(Place.__struct_fields__, (*columns, staff), strict=True)
             found[code] = msgspec.convert(dict(fields), Place)
         return found

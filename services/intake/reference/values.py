@@ -41,7 +41,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     """A node in the district's tree of places.
 
     `above` is its grandparent, if known, passing over a street: for a grid, it is the district.
-    `staff` are the names of its own staff and of its parent's. Only a street has a `street_name`, its own.
+    `staff` are the names of the staff here and above, up to the street. Only a street has a `street_name`.
     """
 
     code: str

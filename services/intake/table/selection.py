@@ -76,7 +76,8 @@ def build_selection(
 ) -> Selection:
     """Return the SQL for the cases of a view that the caller may see. Raises: Forbidden, Invalid."""
     community = query.group if query.scope == "community" and not query.work else None
-    if (query.figure or query.work) and not get_visibility(principal).covers(community):
+    is_own_area = query.scope in {"street", "community"} and query.group in principal.area and not query.work
+    if (query.figure or query.work) and not (is_own_area or get_visibility(principal).covers(community)):
         raise Forbidden
     listing = expand_group(connection, _build_listing(principal, query))
     tables: sa.FromClause = cases

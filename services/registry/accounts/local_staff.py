@@ -1,4 +1,4 @@
-"""Tells intake the names of each grid's and community's staff, so that it can hold reports that name them."""
+"""Tells intake the names of each place's local staff, so that it can hold reports that name them."""
 
 from collections import defaultdict
 
@@ -9,10 +9,12 @@ from chassis.data.engine import Database
 from contracts.registry.events import LocalStaffChanged
 from contracts.vocabulary import Role
 from services.registry.accounts.repository import AccountStore, LocalStaff
+from services.registry.places.organisation.areas import load_areas
 from services.staff_names import SealedStaff, open_names, seal_names
 
 # The condition of the index `account_local_staff`.
 _IN_OFFICE = "WHERE closed_at IS NULL AND roles ?| '{grid_worker,clerk,committee}'"
+_IN_DEPARTMENTS = "WHERE closed_at IS NULL AND roles ? 'department'"
 
 
 def publish_staff_names(database: Database) -> None:
@@ -36,7 +38,7 @@ def publish_staff_names(database: Database) -> None:
 
 
 def _list_names_by_place(connection: Connection) -> dict[str, tuple[str, ...]]:
-    """Return the sorted names of each grid's workers, and of each community's clerks and committee."""
+    """Return the sorted names of grids' workers, communities' clerks and committees, and streets' staff."""
     names = defaultdict(set)
     for account, _ in AccountStore.read(connection, _IN_OFFICE, {}):
         places = [account.grid, *account.further_grids] if Role.GRID_WORKER in account.roles else []
@@ -44,4 +46,8 @@ def _list_names_by_place(connection: Connection) -> dict[str, tuple[str, ...]]:
             places.append(account.community)
         for code in filter(None, places):
             names[code].add(account.display_name)
+    areas = load_areas(connection)
+    for account, _ in AccountStore.read(connection, _IN_DEPARTMENTS, {}) if areas else ():
+        for street in areas.get(account.department or "", ())[:1]:
+            names[street].add(account.display_name)
     return {code: tuple(sorted(each)) for code, each in names.items()}

@@ -17,6 +17,7 @@ from contracts.vocabulary import Role
 from services.registry.accounts.account import Account
 from services.registry.accounts.repository import PublishedVacancies
 from services.registry.accounts.staff_reads import list_open_accounts
+from services.registry.places.organisation.areas import load_areas
 from services.registry.places.organisation.models import departments, places
 from services.vacancies import KEY, Vacancies
 
@@ -44,10 +45,13 @@ def _find_vacancies(connection: Connection) -> VacanciesChanged:
     units = above_grids | set(connection.scalars(sa.select(departments.c.code)))
     units -= {each.department for each in _filter(staff, Role.DEPARTMENT)}
     units -= {each.community for each in _filter(staff, Role.CLERK, Role.COMMITTEE)}
-    grids = {code for each in _filter(staff, Role.GRID_WORKER) for code in (each.grid, *each.further_grids)}
+    # Whoever also works for a street office may not judge its work, so the centre has to stand in.
+    areas = load_areas(connection)
+    judges = [each for each in staff if Role.DEPARTMENT not in each.roles or each.department not in areas]
+    grids = {code for each in _filter(judges, Role.GRID_WORKER) for code in (each.grid, *each.further_grids)}
     return VacanciesChanged(
         grids=tuple(sorted(tiers.keys() - grids)),
-        windows=tuple(sorted(above_grids - {each.community for each in _filter(staff, Role.CLERK)})),
+        windows=tuple(sorted(above_grids - {each.community for each in _filter(judges, Role.CLERK)})),
         units=tuple(sorted(units)),
         roles=tuple(role for role in sorted(CENTRE) if not _filter(staff, role)),
     )

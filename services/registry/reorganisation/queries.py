@@ -21,6 +21,7 @@ from contracts.registry.views.organisation import ReorganisationState as State
 from contracts.vocabulary import Name, Role
 from services.registry.committees import repository as committees
 from services.registry.committees.committee import HANDOVER
+from services.registry.places.organisation.areas import load_areas
 from services.registry.places.organisation.repository import PlaceStore
 from services.registry.reorganisation import repository
 from services.registry.reorganisation.errors import InvalidPlan
@@ -105,7 +106,7 @@ def get_planned_event(
 
 
 def get_reorganised(database: Database, _query: asks.GetReorganised) -> views.Reorganised:
-    """Return a counter of changes to staff's rights, and the dissolved communities that each one inherited.
+    """Return a counter of changes to staff's rights, what communities inherited, and street offices' areas.
 
     The counter adds up the reorganisations in force and the changes to elected committees.
     """
@@ -113,6 +114,7 @@ def get_reorganised(database: Database, _query: asks.GetReorganised) -> views.Re
         count = repository.count_in_force(connection) + committees.get_revision(connection)
         clause = "WHERE tier IN ('street', 'community') AND successors <> '[]' ORDER BY code"
         ended = PlaceStore.read(connection, clause, {}) if count else []
+        areas = load_areas(connection)
     heirs = {each.value.code: each.value.successors[0] for each in ended}
     inherited = defaultdict[str, tuple[str, ...]](tuple)
     for code in heirs:
@@ -120,7 +122,9 @@ def get_reorganised(database: Database, _query: asks.GetReorganised) -> views.Re
         while heir in heirs:
             heir = heirs[heir]
         inherited[heir] += (code,)
-    return views.Reorganised(count=count, inherited=dict(inherited))
+    for office, places in areas.items():
+        areas[office] += tuple(code for heir in places for code in inherited.get(heir, ()))
+    return views.Reorganised(count=count, inherited=dict(inherited), areas=areas)
 
 
 def _works_for_district(principal: Principal) -> bool:

@@ -45,6 +45,8 @@ CHANGE = Change(
         (somebody("grid_worker", grid="c01-g02", community="c01"), False),
         (somebody("department", department="CGJ"), True),
         (somebody("department", department="ZJJ"), False),
+        (somebody("department", department="JD", area="s01 c01"), True),
+        (somebody("department", department="JD", area="s02 c02"), False),
         (somebody("resident", subject=str(REPORTER)), True),
         (somebody("resident", subject=str(REPORTER), unconfirmed_since="2026-03-03T00:00:00Z"), False),
         (somebody("resident"), False),
@@ -52,6 +54,12 @@ CHANGE = Change(
 )
 def test_only_those_are_told_whom_a_change_concerns(principal: Principal, *, told: bool) -> None:
     assert concerns(principal, CHANGE) is told
+
+
+@pytest.mark.parametrize("limit", [{"confidential": True}, {"blames_street": True}])
+def test_a_street_is_not_told_of_a_case_that_it_may_not_read(limit: dict[str, bool]) -> None:
+    change = msgspec.structs.replace(CHANGE, restriction=msgspec.structs.replace(UNRESTRICTED, **limit))
+    assert not concerns(somebody("department", department="JD", area="s01 c01"), change)
 
 
 @pytest.mark.parametrize(

@@ -132,7 +132,8 @@ export const SECTIONS: Record<SectionName, readonly Desk[]> = {
     {
       name: 'cockpit',
       to: '/cockpit',
-      roles: [...DISTRICT, ...COMMUNITY],
+      roles: [...DISTRICT, ...COMMUNITY, 'department'],
+      isShown: () => !!account.value?.street || [...DISTRICT, ...COMMUNITY].some(hasRole),
       page: () => import('./cockpit/Cockpit.vue'),
     },
     { name: 'review', to: '/cockpit/review', roles: DISTRICT, page: () => import('./report/Report.vue') },

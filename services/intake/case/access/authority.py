@@ -64,7 +64,7 @@ def restrict_to_own_cases(visibility: Visibility) -> Visibility:
 
 def get_location_visibility(principal: Principal) -> Visibility:
     """Return the cases whose address and coordinates the caller may see."""
-    roles = {Role.DISPATCHER, Role.CLERK, Role.GRID_WORKER, Role.HOTLINE}
+    roles = {Role.DISPATCHER, Role.CLERK, Role.GRID_WORKER, Role.HOTLINE, Role.DEPARTMENT}
     return msgspec.structs.replace(get_visibility(principal).narrow_to(roles), department=None)
 
 

@@ -31,6 +31,7 @@ from services.intake.case.model.expressions import (
     IS_CALL,
     IS_CONFIDENTIAL,
     IS_HIDDEN,
+    IS_PRIVATE,
     PROCEDURE,
 )
 from services.intake.case.model.states import UNRESOLVED
@@ -139,6 +140,15 @@ def is_handled_by(visibility: Visibility) -> Condition:
     return is_handler & is_not_hidden_from(alone, _RESTRICTION, is_call=IS_CALL, is_handler=is_allowed)
 
 
+def is_overseen_by(visibility: Visibility) -> Condition:
+    """Return the same as `Visibility.oversees`."""
+    if not visibility.area:
+        return sa.false()
+    is_place_confirmed = text_at(c.mention, "code").is_distinct_from(c.grid)
+    is_open = sa.and_(~IS_PRIVATE, text_at(c.privacy, "blames_street").is_distinct_from(inline("true")))
+    return sa.and_(equals_any(c.community, visibility.area), is_open, is_place_confirmed)
+
+
 def is_taken_by(account: UUID | None) -> Condition:
     """Return the condition that this account entered the report for somebody else."""
     return equals(text_at(c.privacy, "taken_by"), None if account is None else str(account))
@@ -171,6 +181,8 @@ def _list_reasons(visibility: Visibility) -> list[Condition]:
         found.append(equals(c.submitter_id, visibility.reporter_id))
     if visibility.department is not None:
         found.append(is_co_handled_by(visibility.department))
+    if visibility.area:
+        found.append(is_overseen_by(visibility))
     if visibility.calls:
         found.append(IS_CALL)
     return found or [sa.false()]

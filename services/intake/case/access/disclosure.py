@@ -78,7 +78,7 @@ def is_kept_from_session(principal: Principal, case: Case) -> bool:
 
 def find_any_disclosure(principal: Principal, case: Case, *, supports: bool = False) -> Disclosure | None:
     """Return how much of a case the caller may see in any role, or if she `supports` it; else None."""
-    found = find_disclosure(principal, case) or find_department_disclosure(principal, case)
+    found = find_disclosure(principal, case) or _find_unit_disclosure(principal, case)
     if found is not None or not supports or is_kept_from_session(principal, case):
         return found
     return None if case.restriction.is_hidden and principal.has(*STAFF) else OF_OTHER_RESIDENTS
@@ -96,7 +96,7 @@ def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
         return None
     if not _is_reader(principal, case):
         called_out = _REDACTION._replace(results=False)
-        return find_department_disclosure(principal, case) or (
+        return _find_unit_disclosure(principal, case) or (
             called_out if _is_called_out(principal, case) else OF_OTHER_RESIDENTS
         )
     exactly = may_see_location(principal, case.access_scope)
@@ -140,6 +140,8 @@ def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Di
     """
     if (own := find_disclosure(principal, merged)) is not None:
         return own
+    if (of_area := _find_area_disclosure(principal, merged)) is not None:
+        return of_area
     is_apart = merged.is_personal_danger and not main.is_personal_danger
     if merged.confidential or main.confidential or is_apart or merged.may_accuse_unread:
         return None
@@ -177,6 +179,16 @@ def hide_unreadable(case: Case, disclosure: Disclosure) -> Case:
             case if disclosure.results else case.with_changes(documents=case.report_files)
         )
     return case
+
+
+def _find_unit_disclosure(principal: Principal, case: Case) -> Disclosure | None:
+    return find_department_disclosure(principal, case) or _find_area_disclosure(principal, case)
+
+
+def _find_area_disclosure(principal: Principal, case: Case) -> Disclosure | None:
+    """Return how much a street office reads of a case in its area: as a department, but no held text."""
+    is_overseen = get_visibility(principal).oversees(case.access_scope)
+    return Disclosure(Access.MASKED, exactly=True, results=True) if is_overseen else None
 
 
 def _mask_numbers(case: Case) -> Case:

@@ -2,6 +2,7 @@
 
 from msgspec.structs import replace
 
+from chassis.principal import COMMUNITY_WORK, Principal
 from contracts.procedures import CENTRE
 from contracts.vocabulary import Role
 from services.intake.case.model.case import Case
@@ -38,6 +39,11 @@ def list_next_roles(case: Case) -> tuple[By, ...]:
     if case.state is State.ANSWERED:
         return list_verifiers(case)
     return list_callers(case) if case.state is State.CHECKED else ()
+
+
+def is_work_of_own_street(case: Case, principal: Principal) -> bool:
+    """Return whether the caller works for a street office, and that or one of its communities has led."""
+    return case.place.community in principal.area and case.work.lead in {principal.department, COMMUNITY_WORK}
 
 
 def _choose_usual_role(role: Role, *, at_centre: bool) -> Role:

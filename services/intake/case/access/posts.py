@@ -1,4 +1,4 @@
-"""Finds mentions of a community's staff in a text: by post, by local organisation or by name. Pure.
+"""Finds mentions of local staff in a text: by post, by local organisation or by name. Pure.
 
 `posts.json` has a pattern for each group of posts, written for folded text.
 """
@@ -13,6 +13,7 @@ from services.staff_names import MAX_CACHED_PLACES
 
 _GROUPS = json.loads(files("services.intake.case.access").joinpath("posts.json").read_bytes())
 _POSTS = re.compile("|".join(_GROUPS.values()))
+_STREET = re.compile(_GROUPS["street"])
 # People put these inside a word, by accident or to get past a filter.
 _FILLERS = re.compile(r"(?<=[\u4e00-\u9fff])[\s*·._\-]+(?=[\u4e00-\u9fff])")
 _CHINESE = re.compile(r"[\u3400-\u9fff\U00020000-\U0003ffff]{2,}")
@@ -26,6 +27,11 @@ _EVERYDAY = "[小老][区路房楼门车]|小[于时康商段]|小石[子块头]
 def names_post(text: str) -> bool:
     """Return whether a text mentions a staff post or a local organisation, whatever it says about them."""
     return _occurs(_POSTS, text)
+
+
+def names_street(text: str) -> bool:
+    """Return whether a text mentions a street office, a town government or their heads, not as an address."""
+    return _occurs(_STREET, text)
 
 
 def names_person(text: str, names: tuple[str, ...]) -> bool:

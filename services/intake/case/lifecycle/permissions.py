@@ -75,6 +75,8 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
         (is_own and principal.has(*STAFF)) or principal.account in case.workers
     ):
         raise OwnMatter
+    if step in four_eyes.CHECKS | four_eyes.APPROVALS and four_eyes.is_work_of_own_street(case, principal):
+        raise OwnMatter
     return by
 
 

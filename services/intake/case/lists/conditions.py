@@ -25,7 +25,7 @@ from contracts.categories import Purpose
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import STAFF, CaseAudience, Procedure
 from services.intake.case.access.authority import restrict_to_own_cases
-from services.intake.case.access.conditions import is_handled_by, is_in_audience, is_taken_by
+from services.intake.case.access.conditions import is_handled_by, is_in_audience, is_overseen_by, is_taken_by
 from services.intake.case.lifecycle import guards
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.model.expressions import (
@@ -288,7 +288,9 @@ def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
         yield sa.or_(_IS_PRIVATE_DANGER, is_held).is_not(sa.true())
     if sought is not None and (visibility.department or not visibility.roles.isdisjoint(STAFF)):
         has_number = sa.and_(*(contains(c.number, word) for word in sought.words))
-        yield sa.or_(is_in_audience(visibility), is_handled_by(visibility), has_number)
+        # The centre's search reads originals, which an accused dispatcher may not, even as their rescuer.
+        is_handled = is_handled_by(visibility) & (~IS_CONFIDENTIAL if visibility.confidential else sa.true())
+        yield sa.or_(is_in_audience(visibility), is_handled, is_overseen_by(visibility), has_number)
 
 
 def contains(text: Expression, word: str) -> Condition:

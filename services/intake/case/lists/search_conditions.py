@@ -66,7 +66,7 @@ def _build_readable(
     as_staff = _covers(visibility, row, _list_tags(visibility, "community", "grid"))
     # A department's own search contains only its cases, including those that it co-handles.
     handles_all = visibility.department is not None and visibility.reporter_id is None
-    as_department = sa.true() if handles_all else keys.overlap(_list_tags(visibility, "lead"))
+    as_department = sa.true() if handles_all else keys.overlap(_list_tags(visibility, "lead", "area"))
     return sa.case(
         (keys.overlap(_list_tags(visibility, "reporter_id")), column),
         (~sa.or_(as_staff, as_department), _NOTHING),
@@ -143,7 +143,9 @@ def may_be_visible(listing: Listing) -> Condition:
 
 def _list_tags(visibility: Visibility, *columns: str) -> list[str]:
     """Return the index keys of a visibility's rules, limited to the rules on `columns` if any are given."""
-    return [build_tag(*rule) for rule in list_grants(visibility) if not columns or rule.column in columns]
+    tags = [build_tag(*rule) for rule in list_grants(visibility) if not columns or rule.column in columns]
+    area = visibility.area if not columns or "area" in columns else ()
+    return tags + [build_tag("community", code) for code in area]
 
 
 def _list_filter_tags(filters: Filters) -> list[str]:

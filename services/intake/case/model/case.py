@@ -314,6 +314,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             audience=audience or UNSET,
             rescue=is_rescue or UNSET,
             recused=self.recused or UNSET,
+            blames_street=self.privacy.blames_street or UNSET,
         )
 
     @property
@@ -367,6 +368,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             submitter_id=self.report.submitter_id,
             departments=self.work.departments,
             is_call=self.report.reported_by is By.HOTLINE,
+            is_kept_from_street=self.is_place_unconfirmed or self.traits.serves(Purpose.WATCH_ALARM),
             restriction=self.restriction,
         )
 

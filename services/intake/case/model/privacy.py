@@ -39,11 +39,13 @@ class Privacy(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     post, organisation or name. `taken_by` is the clerk who entered the report for a caller. `shared` is
     true if the community may read a danger of any kind, because a neighbour watch raised it or a dispatcher
     has released it. `shared_phone` is true if the reporter signed in by a number that others have too,
-    or may have done so before this was recorded.
+    or may have done so before this was recorded. `blames_street` stays true once its reporter has found
+    fault with a street office or a town government.
     """
 
     unread: bool = False
     names_post: bool = False
+    blames_street: bool = False
     taken_by: UUID | None = None
     shared: bool = False
     shared_phone: bool = False

@@ -72,6 +72,7 @@ class Interests(msgspec.Struct, frozen=True, kw_only=True):
 
     These are the accounts that did the work in any cycle, the staff roles of these accounts, and the staff
     roles of the reporter. `vacant_roles` are those that nobody holds at its place, as of its last result.
+    The clerk is among them if a street office leads it.
     """
 
     workers: tuple[UUID, ...] = ()

@@ -13,7 +13,7 @@ _CALLED = {
     RemitKind.STREET: re.compile("街道|街办|办事处|street office", re.IGNORECASE),
 }
 _BLAME = re.compile(
-    "投诉|举报|控告|告状|[不没无未]有?人?(管|理|来|修|给|处理|解决|回|接|负责)|没用|无果|没下文|拖[着了延]|推[脱托]"
+    "投诉|举报|不作为|推诿|控告|告状|[不没无未]有?人?(管|理|来|修|给|处理|解决|回|接|负责)|没用|无果|没下文|拖[着了延]|推[脱托]"
     "|拒[绝不]|[只光]收|骂|打人|威胁|刁难|糊弄|侵占|挪用|私自|擅自|太差|很差"
     r"|complain|ignor|refus|threat|nothing|never|nobody|no one|(won.t|n.t|not) (fix|repair|com|answer)",
     re.IGNORECASE,
@@ -84,6 +84,11 @@ def is_blamed(local: LocalLead, texts: Iterable[str]) -> bool:
         or ((called.search(text) or local.name in text) and _BLAME.search(text))
         for text in texts
     )
+
+
+def finds_fault(text: str) -> bool:
+    """Return whether a text has words of blame, whomever they are about."""
+    return bool(_BLAME.search(text))
 
 
 def _is_given(local: LocalLead, category: Category) -> bool:

@@ -8,11 +8,12 @@ from msgspec.structs import replace
 from contracts.intake.views.cases import Channel
 from contracts.vocabulary import Urgency
 from services.intake.case.access.authority import REPORTERS_STEPS
-from services.intake.case.access.posts import names_person, names_post
+from services.intake.case.access.posts import names_person, names_post, names_street
 from services.intake.case.lifecycle.advancing import Entry, Outcome
 from services.intake.case.model.case import Case
 from services.intake.case.model.privacy import HeldWords
 from services.intake.case.model.states import UNRESOLVED, By, Step
+from services.intake.case.steps.local_leads import finds_fault
 
 _WORDS = ("text", "answer", "reason")
 _RELAYED_STEPS = REPORTERS_STEPS | {Step.RECORD_DISSATISFIED, Step.REOPEN}
@@ -37,7 +38,9 @@ def screen_report(case: Case, staff: tuple[str, ...]) -> Case:
     has_post = case.privacy.names_post or names_post(case.report.text) or _names_staff(case, staff)
     is_doubtful = case.classification.category is None or has_post or case.unheard
     unread = is_doubtful and case.classification.urgency is not Urgency.URGENT
-    return case.with_changes(privacy=replace(case.privacy, unread=unread, names_post=has_post))
+    blames = case.privacy.blames_street or _blames_street(case.report.text)
+    privacy = replace(case.privacy, unread=unread, names_post=has_post, blames_street=blames)
+    return case.with_changes(privacy=privacy)
 
 
 def get_reporter_texts(entry: Entry) -> dict[str, str]:
@@ -84,6 +87,7 @@ def screen_step(
         case.privacy,
         unread=case.privacy.unread or (waits and is_moved),
         names_post=case.privacy.names_post or has_post,
+        blames_street=case.privacy.blames_street or (is_public and any(map(_blames_street, texts))),
         # A dispatcher has released what she had read, and not a danger that is told of later.
         shared=case.privacy.shared and not (is_public and said and case.danger.alarm != before.danger.alarm),
         held=held and _extend_held(held, step, before, said, waits=waits),
@@ -99,6 +103,10 @@ def mark_as_read(case: Case) -> dict[str, object]:
     held = case.privacy.held
     privacy = replace(case.privacy, unread=False, held=None if held is None or held.name_post else held)
     return {} if privacy == case.privacy else {"privacy": privacy}
+
+
+def _blames_street(text: str) -> bool:
+    return names_street(text) and finds_fault(text)
 
 
 def _names_staff(case: Case, staff: tuple[str, ...]) -> bool:

@@ -11,6 +11,7 @@ from chassis.data.working_years import WorkingYears
 from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
 from contracts.intake.views.cases import CaseReceipt
+from contracts.registry.remits import RemitKind
 from contracts.vocabulary import Role, get_district_code
 from services.intake import metrics
 from services.intake.case.access.four_eyes import list_next_roles
@@ -85,6 +86,14 @@ def load_staff(uow: UnitOfWork, case: Case) -> tuple[str, ...]:
     """Return the names of those who would read a case locally."""
     place = uow.store(PlaceStore).get(case.place.grid)
     return () if place is None else place.staff
+
+
+def list_vacant_roles(uow: UnitOfWork, grid: str, community: str, lead: str | None) -> tuple[Role, ...]:
+    """Return the roles that nobody holds for a case. A clerk does not judge the work of a street office."""
+    vacant = load_vacancies(uow).list_roles_at(grid, community)
+    unit = None if lead is None or Role.CLERK in vacant else uow.store(DepartmentStore).get(lead)
+    is_street = unit is not None and unit.remit is not None and unit.remit.kind is RemitKind.STREET
+    return (*vacant, Role.CLERK) if is_street else vacant
 
 
 def take_case_number(uow: UnitOfWork, district: str) -> str:
@@ -172,7 +181,7 @@ def _note_vacancies(outcome: Outcome, _before: Case | None, uow: UnitOfWork) -> 
     case = outcome.case
     if case.state not in FOLLOWED_UP:
         return outcome
-    vacant = load_vacancies(uow).list_roles_at(case.place.grid, case.place.community)
+    vacant = list_vacant_roles(uow, case.place.grid, case.place.community, case.work.lead)
     if vacant == case.interests.vacant_roles:
         return outcome
     case = case.with_changes(interests=replace(case.interests, vacant_roles=vacant))

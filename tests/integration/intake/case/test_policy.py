@@ -10,11 +10,12 @@ from msgspec.structs import replace
 
 from chassis.context import Context
 from chassis.principal import Principal
+from contracts.categories import Purpose
 from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.danger import DangerStatus
 from contracts.procedures import CaseAudience, Procedure
-from contracts.vocabulary import Role
+from contracts.vocabulary import MentionSource, PlaceMention, Role
 from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.conditions import is_visible, may_read_original, split_visible
 from services.intake.case.access.disclosure import (
@@ -61,16 +62,20 @@ def draw_case(random, number):
         rescue_id=pick(None, None, OTHER),
     )
     community = pick("c01", "c01", "c02", "c03")
+    grid = f"{community}-{pick('g01', 'g02')}"
+    found = PlaceMention(code=pick(grid, "c02"), source=MentionSource.TEXT, start=0, end=2)
+    traits = replace(traits_of("0202"), procedure=pick(Procedure.REPAIR, *Procedure))
     return a_case(
         case_id=UUID(int=number),
         number=f"140303-20260302-{number:06d}",
         state=pick(State.CLASSIFIED, State.CHECKED),
         community=community,
-        grid=f"{community}-{pick('g01', 'g02')}",
+        grid=grid,
+        mention=pick(None, None, found),
         reported_at=NOW + timedelta(days=pick(-1, 1)),
         reported_by=pick(By.RESIDENT, By.HOTLINE, By.CLERK),
         reporter_id=pick(ME, None, *[OTHER] * 6),
-        stated_traits=replace(traits_of("0202"), procedure=pick(Procedure.REPAIR, *Procedure)),
+        stated_traits=pick(*[traits] * 5, replace(traits, purposes=(Purpose.WATCH_ALARM,))),
         lead=pick(*DEPARTMENTS),
         co_handlers=pick((), (), ("CGJ",)),
         confidential_by=pick(None, None, By.REPORTER),
@@ -79,6 +84,7 @@ def draw_case(random, number):
         privacy=Privacy(
             unread=random.random() < 0.3,
             names_post=random.random() < 0.5,
+            blames_street=random.random() < 0.2,
             taken_by=pick(None, None, ME),
             inherited=pick(Inheritance(), Inheritance(), Inheritance(audience=CaseAudience.WINDOW), hidden),
         ),
@@ -86,7 +92,7 @@ def draw_case(random, number):
 
 
 def list_callers(stored):
-    scope = {"community": "c01", "inherited": "c03", "grid": "c02-g01"}
+    scope = {"community": "c01", "inherited": "c03", "grid": "c02-g01", "area": "s01 c02 c03"}
     for roles in combinations_with_replacement(Role, 2):
         for department in DEPARTMENTS[:2] if Role.DEPARTMENT in roles else [None]:
             own = scope | ({"department": department} if department else {})

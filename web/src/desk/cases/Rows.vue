@@ -7,7 +7,7 @@ import { categoryLabel, nameOfCode } from '../../district/names'
 import { placeLabel } from '../../district/placeLabel'
 import RegisterLink from '../../district/RegisterLink.vue'
 import { areaOfCase } from '../../incident/caseArea'
-import { hasRole } from '../../session/session'
+import { account, hasRole } from '../../session/session'
 import { caseStateLabel } from '../../steps/caseState'
 import { formatDateTime } from '../../time/format'
 import DangerLabel from '../../ui/danger/DangerLabel.vue'
@@ -40,9 +40,11 @@ const sortArrow = (column: Column): string => {
   const direction = sortDirection(column)
   return direction ? ARROWS[direction] : ''
 }
-/** Department staff open the work order instead of the case. */
-const rowUrl = ({ case_id: id, order_id: order }: TableRow): string =>
-  hasRole('department') && order ? `/orders/${order}` : `/cases/${id}`
+/** Department staff open their work order instead of the case. A street office also lists the cases of others. */
+function rowUrl({ case_id: id, order_id: order, lead }: TableRow): string {
+  const isOwn = account.value?.street ? lead === account.value.department : hasRole('department')
+  return isOwn && order ? `/orders/${order}` : `/cases/${id}`
+}
 
 function subtitle({ number, confidential, counts }: TableRow): string {
   return [number, confidential && t.confidential, counts && t.counts, counts === false && t.countsNot]

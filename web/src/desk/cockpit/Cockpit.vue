@@ -5,7 +5,7 @@ import { readNames } from '../../district/names'
 import { toLocalDay } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
 import Frame from '../Frame.vue'
-import { ownCommunity } from './area'
+import { ownArea } from './area'
 import Board from './Board.vue'
 import DailyChart from './DailyChart.vue'
 import DeskConcerns from './DeskConcerns.vue'
@@ -17,7 +17,7 @@ import Results from './Results.vue'
 import Steps from './Steps.vue'
 import { t } from './words'
 
-// 驾驶舱: how the district, or the reader's community, is doing and what needs somebody, on one screen. Every number leads to its cases.
+// 驾驶舱: how the district, or the reader's street or community, is doing and what needs somebody, on one screen. Every number leads to its cases.
 
 const { query, overview, revision } = readOverview()
 const period = usePeriod()
@@ -28,9 +28,9 @@ void readNames()
 <template>
   <Frame :title="t.title">
     <template #tools>
-      <span v-if="ownCommunity()" class="soft">{{ t.withoutPrivate }}</span>
+      <span v-if="ownArea()" class="soft">{{ t.leftOut[ownArea()!.scope] }}</span>
       <PeriodChoice v-model="period" :ranges="ranges" />
-      <a v-if="!ownCommunity()" :href="`/cockpit/wall#${period}`" class="button main">
+      <a v-if="!ownArea()" :href="`/cockpit/wall#${period}`" class="button main">
         <Monitor />
         {{ t.wall }}
       </a>

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import type { PeriodCount } from '../../api/types'
 import { figureWords, formatCount } from '../../district/figures'
 import { navigate } from '../../router/router'
-import { ownCommunity } from './area'
+import { ownArea } from './area'
 import { figureCasesUrl, TABLES_PATH } from './links'
 import { formatMonthDay } from './overview'
 import Panel from './Panel.vue'
@@ -21,7 +21,7 @@ function openCases({ since, until }: PeriodCount) {
 
 <template>
   <Panel :heading="t.everyDay" :note="t.inDays(days.length, describe(total))">
-    <template v-if="!ownCommunity()" #end>
+    <template v-if="!ownArea()" #end>
       <a :href="`${TABLES_PATH}#time`">{{ t.byDayAndMonth }}</a>
     </template>
     <div class="chart soft" aria-hidden="true">

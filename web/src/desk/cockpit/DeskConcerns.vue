@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import type { Overview } from '../../api/types'
 import { hasRole } from '../../session/session'
 import { useOverdueSteps } from '../incidents/overdue'
-import { ownCommunity } from './area'
+import { ownArea } from './area'
 import { describeDanger, describeIncident, describeLate, describeOverdueStep, describeProblem } from './concerns'
 import Concerns from './Concerns.vue'
 import { reloadOnChange } from './following'
@@ -18,14 +18,14 @@ const MAX_PROBLEMS = 2
 
 const incidents = useQuery(() => '/incidents')
 const overdue = useOverdueSteps()
-const growth = ownCommunity()
+const growth = ownArea()
   ? null
   : readGrowth(
       () => props.ranges,
       () => props.revision,
     )
 const problems =
-  ownCommunity() && !hasRole('committee')
+  ownArea() && !hasRole('committee')
     ? null
     : useQuery(() => url('/recurring-problems', { view: 'largest' }), {
         skipRefreshAll: true,

@@ -1,6 +1,6 @@
 import type { InjectionKey } from 'vue'
 import { caseTableUrl, type PartialFilters } from '../cases/address'
-import { ownCommunity } from './area'
+import { filterByOwnArea, ownArea } from './area'
 
 export const TABLES_PATH = '/cockpit/tables'
 
@@ -10,13 +10,11 @@ export const IS_WALL: InjectionKey<boolean> = Symbol('wall')
 /** Return the case table's URL for a live count. Without a `step` or `due` filter, it lists open cases. */
 export const currentCasesUrl = (filters: PartialFilters): string =>
   caseTableUrl({
-    community: ownCommunity(),
+    ...filterByOwnArea(),
     ...filters,
     open: (!filters.step && !filters.due) || undefined,
     sort: 'due',
   })
 
-export function figureCasesUrl(filters: PartialFilters & { figure: string }): string {
-  const group = ownCommunity()
-  return caseTableUrl(group ? { scope: 'community', group, ...filters } : filters)
-}
+export const figureCasesUrl = (filters: PartialFilters & { figure: string }): string =>
+  caseTableUrl({ ...ownArea(), ...filters })

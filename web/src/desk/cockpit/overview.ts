@@ -6,7 +6,7 @@ import type { GroupCount, Overview, RankedGroup } from '../../api/types'
 import { nameOfPlace } from '../../district/figures/rows'
 import { nameOfCode } from '../../district/names'
 import { formatAs } from '../../time/format'
-import { ownCommunity } from './area'
+import { filterByOwnArea, ownArea } from './area'
 import { LAST_ACTIVE_STEP } from './piles'
 
 /** Fall back to polling if no update was pushed for this long. */
@@ -26,12 +26,12 @@ function watchOverview(listener: (overview: Overview) => void): () => void {
 
 /** Load the figures of the reader's area and keep them up to date while the page is open. */
 export function readOverview() {
-  const community = ownCommunity()
-  // The server pushes only the district's overview. A community's is loaded again after a change, like any list.
-  const overviewQuery = useQuery(() => url('/figures/overview', community ? { community } : {}), {
-    skipRefreshAll: !community,
+  const area = ownArea()
+  // The server pushes only the district's overview. A street's or community's is loaded again after a change, like any list.
+  const overviewQuery = useQuery(() => url('/figures/overview', filterByOwnArea()), {
+    skipRefreshAll: !area,
   })
-  const unsubscribe = community ? null : watchOverview(overviewQuery.set)
+  const unsubscribe = area ? null : watchOverview(overviewQuery.set)
   const timer = setInterval(() => {
     if (Date.now() - overviewQuery.at.value > STALE_AFTER_MS) void overviewQuery.refresh()
   }, STALE_AFTER_MS / 3)
@@ -54,7 +54,7 @@ export const countNow = ({ steps }: Pick<Overview, 'steps'>, name: 'cases' | 'la
 export function shortName(code: string): string {
   const shorten = (name: string) => name.replace(/\s?\(.*\)/, '').replace(/社区$| community$/, '')
   const name = shorten(nameOfPlace(code))
-  return name.replace(shorten(nameOfCode(ownCommunity())), '').trim() || name
+  return name.replace(shorten(nameOfCode(filterByOwnArea().community)), '').trim() || name
 }
 
 /** A community's or department's current counts and its rate. */

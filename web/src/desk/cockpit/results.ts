@@ -17,7 +17,7 @@ import { caseTableUrl } from '../cases/address'
 import { DISTRICT, MIN_CASES } from '../report/changes'
 import type { DateRange } from '../report/period'
 import { readWorkload } from '../report/review'
-import { ownCommunity } from './area'
+import { ownArea } from './area'
 import { reloadOnChange } from './following'
 import { figureCasesUrl } from './links'
 import type { Ranges } from './periods'
@@ -46,7 +46,7 @@ export function compareRates(figure: Rate, now?: Counts, before?: Counts): Pick<
 }
 
 function describeRate(figure: Rate, days: DateRange, figures: (Figures | null)[]): Result {
-  const area = ownCommunity() ?? DISTRICT.group
+  const area = (ownArea() ?? DISTRICT).group
   const [now, before] = figures.map(each =>
     each?.groups.find(({ group }) => group === area)?.figures.find(found => found.figure === figure),
   )
@@ -79,7 +79,7 @@ function describeClosed(days: DateRange, [now, before]: (Workload | null)[]): Re
 
 /** Load the results of a period and of the one before, from where the reports and the public site take them. */
 export function readResults(ranges: () => Ranges, revision: () => unknown) {
-  const scope = ownCommunity() ? 'community' : 'district'
+  const scope = ownArea()?.scope ?? 'district'
   const figures = useQuery(() => url('/figures', { scope, ...ranges().shown }), { skipRefreshAll: true })
   const earlierFigures = useQuery(() => url('/figures', { scope, ...ranges().before }))
   // Only the district may read the workload.

@@ -11,7 +11,7 @@ const zh = {
   fromTo: (first: string, last: string): string => (first === last ? first : `${first}至${last}`),
   compared: (shown: string, before: string): string => `${shown}，上期是${before}`,
 
-  withoutPrivate: '比率和每天上报不含保密件。',
+  leftOut: { community: '比率和每天上报不含保密件。', street: '数字不含保密件；在办数不含其他单位办理的不公开事项。' },
   results: '办理成效',
   caseUnit: '件',
   cases: (n: string): string => `${n}件`,
@@ -56,7 +56,9 @@ const zh = {
   byDayAndMonth: '按日、按月',
 
   openByPlace: '各处在办件数',
-  wholeCommunity: '全社区',
+  wholeArea: { community: '全社区', street: '全辖区' },
+  areaOpen: (street: string): string => `${street}辖区在办`,
+  ledBy: { own: '本单位主办', community: '村（社区）主办', others: '其他单位主办' },
   divideBy: '地图的划分',
   tiers: { community: '社区', grid: '网格' },
   map: '各处在办件数的地图',
@@ -104,7 +106,10 @@ const en: typeof zh = {
   fromTo: (first, last) => (first === last ? first : `${first} – ${last}`),
   compared: (_shown, before) => `Compared with ${before}`,
 
-  withoutPrivate: 'Rates and daily reports omit confidential cases.',
+  leftOut: {
+    community: 'Rates and daily reports omit confidential cases.',
+    street: 'Figures omit confidential cases; open cases omit the private matters of other units.',
+  },
   results: 'Results',
   caseUnit: '',
   cases: n => n,
@@ -150,7 +155,9 @@ const en: typeof zh = {
   byDayAndMonth: 'Days and months',
 
   openByPlace: 'Open cases',
-  wholeCommunity: 'In all',
+  wholeArea: { community: 'In all', street: 'In all' },
+  areaOpen: street => `Open in ${street}`,
+  ledBy: { own: 'Led by us', community: 'By communities', others: 'By other units' },
   divideBy: 'Divide the map by',
   tiers: { community: 'Community', grid: 'Grid' },
   map: 'Map of the open cases',

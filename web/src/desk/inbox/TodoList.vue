@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, defineAsyncComponent } from 'vue'
 import type { Todo } from '../../api/types'
+import { account } from '../../session/session'
 import Chips from '../../ui/Chips.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
@@ -15,6 +16,7 @@ import { t } from './words'
 /** The left column of 待办: the chips, a kind's tools, the rows, and what can be done with the ticked ones. */
 const emit = defineEmits<{ open: [key: string] }>()
 defineSlots<{ tools?(): unknown; mark?(props: { todo: Todo }): unknown }>()
+const StreetCounts = defineAsyncComponent(() => import('../cockpit/StreetCounts.vue'))
 const inbox = useInbox()
 const { list, ticks } = inbox
 
@@ -62,6 +64,7 @@ useKeys([
       </Listing>
       <button v-if="list.hasMore" type="button" class="button more" @click="list.more">{{ words.showMore }}</button>
     </div>
+    <StreetCounts v-if="account?.street" :street="account.street" />
     <div v-if="ticks.todos.length" class="ticked wrap">
       <strong role="status">{{ t.ticked(ticks.todos.length) }}</strong>
       <button type="button" class="button plain" @click="ticks.toggleAll">

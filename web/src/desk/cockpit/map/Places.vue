@@ -4,11 +4,11 @@ import { useQuery } from '../../../api/query'
 import type { Overview } from '../../../api/types'
 import { figureWords, formatCount } from '../../../district/figures'
 import { nameRow, splitByLevel, tierOf } from '../../../district/figures/rows'
+import { listPath } from '../../../district/placeLabel'
 import { projectDistrict } from '../../../map/shapes'
-import { findPlace } from '../../../place/place'
 import Chips from '../../../ui/Chips.vue'
 import { toOptions } from '../../../ui/options'
-import { ownCommunity } from '../area'
+import { ownArea } from '../area'
 import FigureLink from '../FigureLink.vue'
 import { currentCasesUrl, IS_WALL, TABLES_PATH } from '../links'
 import { countNow, shortName } from '../overview'
@@ -23,12 +23,13 @@ const props = defineProps<{ overview: Overview }>()
 const MAX_ROWS = 5
 const isWall = inject(IS_WALL, false)
 
-const community = ownCommunity()
+const area = ownArea()
+const community = area?.scope === 'community'
 const tier = ref<Tier>(community ? 'grid' : 'community')
 const key = computed(() => (tier.value === 'grid' ? 'grids' : 'communities'))
 const { data: outlines, error } = useQuery(() => '/reference/outlines', { skipRefreshAll: true })
 const drawing = computed(() => {
-  const isShown = (code: string) => !community || code === community || findPlace(code)?.parent === community
+  const isShown = (code: string) => !area || listPath(code).some(each => each.code === area.group)
   const features = outlines.value?.features.filter(({ properties }) => isShown(properties.code))
   return features?.length ? projectDistrict({ ...outlines.value!, features }) : null
 })
@@ -40,11 +41,11 @@ const drawn = computed(() => splitByLevel(props.overview[key.value], tier.value)
 const total = computed(() => countNow(props.overview, 'cases'))
 const listedTier: Tier = community ? 'grid' : 'community'
 const rows = computed(() => splitByLevel(props.overview[community ? 'grids' : 'communities'], listedTier))
-/** A district may have dozens of streets, so their rows are part of the rest. */
-const wider = computed(() => rows.value[1].filter(({ group }) => tierOf(group) !== 'street'))
-/** The busiest communities, or a community's grids in the order of their codes: ranking them would rank workers. */
+/** A district may have dozens of streets, so their rows are part of the rest there. */
+const wider = computed(() => rows.value[1].filter(({ group }) => area || tierOf(group) !== 'street'))
+/** The district's busiest communities. A street's villages and a community's grids are not ranked. */
 const busiest = computed(() =>
-  community
+  area
     ? rows.value[0]
     : [...rows.value[0]]
         .sort((a, b) => b.open - a.open || a.group.localeCompare(b.group))
@@ -56,7 +57,7 @@ const rest = computed(() => listed.value.reduce((left, { open }) => left - open,
 
 <template>
   <Panel class="places" :heading="t.openByPlace" :note="hasOutlines && isFictional ? t.invented : undefined">
-    <template v-if="!isWall && !community" #end>
+    <template v-if="!isWall && !area" #end>
       <Chips v-model="tier" class="tiers" :label="t.divideBy" :options="toOptions(t.tiers)" />
       <a :href="TABLES_PATH">{{ t.tables }}</a>
     </template>
@@ -98,7 +99,7 @@ const rest = computed(() => listed.value.reduce((left, { open }) => left - open,
         </tbody>
         <tfoot>
           <tr class="soft">
-            <th scope="row">{{ community ? t.wholeCommunity : figureWords.district }}</th>
+            <th scope="row">{{ area ? t.wholeArea[area.scope] : figureWords.district }}</th>
             <td>
               <FigureLink
                 :value="total"
