@@ -155,6 +155,10 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True):
         """Return the department for which the caller handles an order in this community, or None."""
         return self.department if self.working_community in (None, community) else None
 
+    def works_for(self, community: str) -> bool:
+        """Return whether the caller handles the orders of a community, as its staff or its heir's."""
+        return self.working_community is not None and community in self.communities
+
     def has(self, *roles: str) -> bool:
         """Return whether the caller has any of `roles`."""
         return not self.roles.isdisjoint(roles)

@@ -41,6 +41,7 @@ class TodoKind(StrEnum):
     # The subject is an order, or a supervised case that has none.
     APPROVAL = "approval"  # 审批: a request for an extension or a suspension
     REDIRECT = "redirect"  # 改派: a returned or recalled order
+    REVIEW = "review"  # 审核: an answer that waits for the reader's approval
     ORDER = "order"  # 工单: an order of the reader's department, community or company
     SUPERVISION = "supervision"  # 督办
     UNATTENDED = "unattended"  # 无人接单: an order of a unit that has neither an account nor software
@@ -107,8 +108,11 @@ class Todo(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     platform; `due_at` is that time if it is the earlier one.
 
     `danger`, `certain`, `danger_denied`, `resembles_danger` and `confidential` are as in a case. `urged` is
-    true if an order has been urged. `held_by` is the name of a colleague who is working on a report now.
+    true if an order has been urged. `held_by` is the name of a colleague who is working on a report now,
+    or to whom an order is assigned.
     `change` is the kind of an update to the register.
+    An order of the reader's unit is with the colleague `assignee`, the `crew` or the community `passed_to`.
+    It is `rework` 重办 if the case has come back, or its draft was sent back.
     `is_incident` marks an incident's main case, whose `grid` lies in only one of the incident's `places`.
     """
 
@@ -143,6 +147,10 @@ class Todo(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     change: str | None = None
     is_incident: bool = False
     not_home: int | None = None
+    assignee: UUID | None = None
+    crew: str | None = None
+    passed_to: str | None = None
+    rework: bool = False
 
 
 class TodoCount(msgspec.Struct, frozen=True, kw_only=True):

@@ -20,6 +20,20 @@ SENTENCES = {
     "a member of the residents' committee cannot supervise it; choose somebody else": (
         "居委会成员不能担任居务监督委员会成员，请另选他人"
     ),
+    "a danger cannot wait to be passed down; handle it yourselves": "险情不能转派，请本单位直接处置",
+    "choose one of your street's communities": "请选择本街道（乡镇）的村或社区",
+    "only a street office can pass an order down": "只有街道（乡镇）可以转派工单",
+    "only your unit's approvers may do this": "只有本单位的审核人可以这样做",
+    "this answer has been replaced or reviewed; read the order again": (
+        "这份答复已重新提交或已审核，请重新打开工单"
+    ),
+    "this community already has its own part of the order; wait for its result": (
+        "该村（社区）已是这张工单的协办单位，请等它的办理结果"
+    ),
+    "this matter is private or concerns local staff; handle it yourselves": (
+        "此事涉及隐私或基层工作人员，不能转派，请本单位直接办理"
+    ),
+    "your answer needs no approval; complete the order": "您的答复无须审核，请直接办结",
     "add a photo of at least one paper": "请至少添加一份材料的照片",
     "apply for yourself or your household; others apply at the service centre": (
         "只能为本人或同户的家人申请，其他人请到社区服务中心办理"

@@ -21,11 +21,11 @@ from contracts.todos import Todo, TodoKind
 from services.danger_order import build_rank
 
 _TIME = TIMESTAMP(timezone=True)
-_FLAGS = ("danger", "certain", "danger_denied", "resembles_danger", "confidential", "urged")
+_FLAGS = ("danger", "certain", "danger_denied", "resembles_danger", "confidential", "urged", "rework")
 _COLUMNS: dict[str, sa.types.TypeEngine[Any]] = {
     **dict.fromkeys(("key", "kind", "subject_id", "title", "number", "state", "category"), sa.Text()),
-    **dict.fromkeys(("community", "grid", "department", "address", "change"), sa.Text()),
-    **dict.fromkeys(("case_id", "order_id"), sa.Uuid()),
+    **dict.fromkeys(("community", "grid", "department", "address", "change", "crew", "passed_to"), sa.Text()),
+    **dict.fromkeys(("case_id", "order_id", "assignee"), sa.Uuid()),
     **dict.fromkeys(("since", "due_at", "city_due_at"), _TIME),
     **dict.fromkeys(_FLAGS, sa.Boolean()),
     **dict.fromkeys(("count", "not_home"), sa.Integer()),

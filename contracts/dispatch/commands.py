@@ -141,7 +141,10 @@ class CompletePart(OrderCommand):
 
 
 class CompleteOrder(OrderCommand):
-    """办结: complete an order as its lead, with the result that was handed in."""
+    """办结: complete an order as its lead, with the result that was handed in.
+
+    If your unit has to approve your answers, the result waits as a draft, and the order stays signed.
+    """
 
     method: ClassVar[str] = "complete_order"
     worked_out: ClassVar[tuple[str, ...]] = ("concluded",)

@@ -16,7 +16,10 @@ from contracts.vocabulary import Card, DeadlineReason, Evidence, Kind, Role, Sus
 
 
 class WorkOrderEvent(msgspec.Struct, frozen=True, kw_only=True):
-    """The fields of every event of a work order. `department` is the lead 主办."""
+    """The fields of every event of a work order. `department` is the lead 主办.
+
+    `passed_to` is the community that does the work for a leading street 转派.
+    """
 
     type: ClassVar[str]
     order_id: UUID
@@ -31,6 +34,7 @@ class WorkOrderEvent(msgspec.Struct, frozen=True, kw_only=True):
     grid: str
     at: datetime
     restriction: Restriction
+    passed_to: str | UnsetType = UNSET
 
 
 class WorkOrderOffered(WorkOrderEvent, frozen=True, kw_only=True):
@@ -184,8 +188,7 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     may the other `workers`, whose staff roles are `worker_roles`. `contacted_at` is when the department spoke
     to the reporter; it is None if they spoke before the department had the order. If the work was reported
     offline, `done_at` is the time of that report, and `at` is the time when the report arrived. `claimed_at`
-    replaces a `done_at` that needs a dispatcher's ruling. `passed_to` is the community that did the work for
-    the leading street; the author of its answer is the handler.
+    replaces a `done_at` that needs a dispatcher's ruling. The author of an approved draft is the handler.
     """
 
     type: ClassVar[str] = "dispatch.work_order.completed.v1"
@@ -198,7 +201,6 @@ class WorkOrderCompleted(WorkOrderEvent, frozen=True, kw_only=True):
     contacted_at: datetime | None = None
     done_at: datetime | None = None
     claimed_at: datetime | None = None
-    passed_to: str | UnsetType = UNSET
 
 
 class WorkOrderUrged(WorkOrderEvent, frozen=True, kw_only=True):
@@ -264,6 +266,28 @@ class WorkOrderAssigned(WorkOrderEvent, frozen=True, kw_only=True):
     released: bool | UnsetType = UNSET
 
 
+class WorkOrderPassedDown(WorkOrderEvent, frozen=True, kw_only=True):
+    """转派: the street has given the work to `passed_to`, or taken it back. `taken_from` had it before."""
+
+    type: ClassVar[str] = "dispatch.work_order.passed_down.v1"
+    taken_from: str | None = None
+
+
+class WorkOrderDrafted(WorkOrderEvent, frozen=True, kw_only=True):
+    """提交审核: an answer waits for the `approvers` of `party` or, if there are none, for its staff."""
+
+    type: ClassVar[str] = "dispatch.work_order.drafted.v1"
+    party: str
+    approvers: tuple[UUID, ...] = ()
+
+
+class WorkOrderDraftSentBack(WorkOrderEvent, frozen=True, kw_only=True):
+    """退回重办: the answer has to be written again, by the colleague `to` or else by `passed_to`."""
+
+    type: ClassVar[str] = "dispatch.work_order.draft_sent_back.v1"
+    to: UUID | None = None
+
+
 class SupervisionChange(StrEnum):
     """What has happened to a supervision outside a department."""
 
@@ -319,5 +343,8 @@ ALL = (
     WorkOrderSupervisionDue,
     WorkOrderSupervisionEnded,
     WorkOrderAssigned,
+    WorkOrderPassedDown,
+    WorkOrderDrafted,
+    WorkOrderDraftSentBack,
     SupervisionChanged,
 )

@@ -174,6 +174,36 @@ class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
     detail: dict[str, str]
 
 
+class PassingView(msgspec.Struct, frozen=True, kw_only=True):
+    """转派: the community that does a street's work, the street's instruction, and when the answer is due.
+
+    If the community `is_vacant`, it has no account, and the street answers for it.
+    """
+
+    community: str
+    text: str
+    answer_by: datetime
+    is_vacant: bool
+
+
+class DraftView(msgspec.Struct, frozen=True, kw_only=True):
+    """An answer that waits for its unit's review or, with a `reason`, was sent back.
+
+    The account `by` wrote it, for the `community` that the order was passed down to, if any.
+    """
+
+    result_id: UUID
+    text: str
+    evidence: tuple[Evidence, ...]
+    contact_channel: str
+    contact_at: datetime
+    contact_note: str
+    at: datetime
+    by: UUID | None
+    community: str | None
+    reason: str | None
+
+
 class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     """A work order, as its department or the dispatcher sees it.
 
@@ -197,6 +227,8 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     `is_incident` marks an incident's main case, whose `grid` lies in only one of the incident's `places`.
     `is_private` comes with the excerpt; a client stores an order only if it is false.
     `written` marks a written answer 书面答复, whose result needs no file.
+    Only the unit, and the community that works for it, get `passing` and `draft`. If `needs_approval` is
+    true, the caller's completion becomes a draft.
     """
 
     order_id: UUID
@@ -249,6 +281,9 @@ class OrderView(msgspec.Struct, frozen=True, kw_only=True):
     is_incident: bool | msgspec.UnsetType = msgspec.UNSET
     is_private: bool | msgspec.UnsetType = msgspec.UNSET
     written: bool | msgspec.UnsetType = msgspec.UNSET
+    passing: PassingView | msgspec.UnsetType = msgspec.UNSET
+    draft: DraftView | msgspec.UnsetType = msgspec.UNSET
+    needs_approval: bool | msgspec.UnsetType = msgspec.UNSET
 
 
 class OrderPage(msgspec.Struct, frozen=True, kw_only=True):

@@ -17,7 +17,7 @@ from gateway.routes import (
     todos,
     uploads,
 )
-from gateway.routes.dispatch import department, officer, orders, reaching, results, steering
+from gateway.routes.dispatch import department, drafts, officer, orders, reaching, results, steering
 from gateway.routes.governance import (
     assemblies,
     ballots,
@@ -131,6 +131,7 @@ ALL = (
     reaching.routes,
     persons.routes,
     steering.routes,
+    drafts.routes,
     desks.routes,
     search.routes,
     todos.routes,

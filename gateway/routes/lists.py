@@ -219,3 +219,4 @@ def _list_codes_of_orders(views: Iterable[OrderView]) -> Iterable[str | None]:
     for each in views:
         yield from (each.community, each.grid, each.category, each.department, *each.co_handlers)
         yield None if each.ending is None else each.ending.suggested
+        yield each.passing.community if each.passing else None

@@ -14,6 +14,7 @@ from chassis.refusal import Invalid
 from chassis.rpc_client import NoAnswer, RemoteRefusal, ServiceUnavailable
 from contracts.dispatch.queries import ListOrders, Waiting
 from contracts.intake.views.cases import CaseExcerpt
+from contracts.registry.queries.accounts import ListHandlers
 from contracts.rpc import Query
 from contracts.todo_queries import (
     TODO_QUERIES,
@@ -60,7 +61,12 @@ def todos(query: dict[str, Any]) -> Response:
     found = merge([each for each in parts if each is not None], wanted.limit)
     items = found.items if ListIntakeTodos.service in missing else _add_cases(found.items)
     items = items if ListDispatchTodos.service in missing else _add_returned_orders(items)
-    codes = (code for each in items for code in (each.community, each.grid, each.department, each.category))
+    items = _add_assignees(items)
+    codes = (
+        code
+        for each in items
+        for code in (each.community, each.grid, each.department, each.category, each.passed_to)
+    )
     return answer(
         TodoPage(
             items=items,
@@ -105,6 +111,15 @@ def _add_cases(items: Sequence[Todo]) -> tuple[Todo, ...]:
         else each
         for each in items
     )
+
+
+def _add_assignees(items: tuple[Todo, ...]) -> tuple[Todo, ...]:
+    """Add the name of the colleague to whom an order is assigned."""
+    if not any(each.assignee for each in items):
+        return items
+    found = _ask(app_services().rpc, context(_TIMEOUT_S), ListHandlers())
+    names = {each.account_id: each.name for each in found.items} if found else {}
+    return tuple(replace(each, held_by=names.get(each.assignee)) if each.assignee else each for each in items)
 
 
 def _add_excerpt(todo: Todo, case: CaseExcerpt) -> Todo:

@@ -9,7 +9,16 @@ TAG_GROUPS: Mapping[str, tuple[str, ...]] = {
         *("cases", "media", "uploads", "files", "reporter", "nearby", "tickets", "triage", "danger"),
         *("confidentiality", "follow-up", "outcomes", "corrections"),
     ),
-    "Work orders": ("department", "officer", "handing-in", "reaching", "steering", "orders", "conclusions"),
+    "Work orders": (
+        "department",
+        "officer",
+        "handing-in",
+        "reaching",
+        "steering",
+        "drafts",
+        "orders",
+        "conclusions",
+    ),
     "Incidents": ("incidents", "incident_page", "joining"),
     "Lists and figures": ("search", "table", "exports", "figures"),
     "Hearings and votes": (

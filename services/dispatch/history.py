@@ -15,6 +15,7 @@ SELECT t.order_id, t.at, t.step, coalesce(t.detail ->> 'party', o.lead) AS depar
            'text', coalesce(r.text, s.text, t.detail ->> 'text'),
            'to', t.detail ->> 'to',
            'next', CASE WHEN t.detail ->> 'to' = o.lead THEN t.detail ->> 'next' END,
+           'community', t.detail ->> 'community',
            'days', t.detail ->> 'days',
            'cause', t.detail ->> 'reason',
            'review_on', t.detail ->> 'review_on',
@@ -38,7 +39,7 @@ WHERE t.order_id = ANY(:ids) AND NOT t.late AND (
     t.step IN (
         'ask_extension', 'deny_extension', 'ask_suspension', 'deny_suspension',
         'complete_part', 'excuse_part', 'complete', 'report_progress', 'supervise', 'end_supervision',
-        'answer_for_unit'
+        'answer_for_unit', 'pass_down', 'submit_draft', 'send_draft_back', 'approve_draft'
     )
     OR t.step = 'redirect' AND coalesce(t.detail ->> 'to', t.detail ->> 'text') IS NOT NULL
 )

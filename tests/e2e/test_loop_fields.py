@@ -27,6 +27,8 @@ OTHER_OPERATIONS = {
     *("accept_petition", "name_petition_leader", "link_petition", "request_petition_review"),
     "answer_help_request",  # typed and read in `journeys/test_water_cut.py`
     *("change_handling", "answer_for_unit"),  # read in `tests/integration/loop/test_written_answers.py`
+    # Read in `tests/integration/loop/test_passing_down.py`.
+    *("pass_down_order", "approve_draft", "send_draft_back"),
     "state_danger",  # answered in `web/tests/dangers.test.ts`
     "rule_on_result_time",  # typed in `web/tests/doubtfulResult.test.ts`
 }

@@ -120,7 +120,7 @@ def get_order(order_id: UUID) -> Response:
 def order_media(order_id: UUID, media_id: UUID) -> Response:
     """Return a file of one of your orders: of its case, or of its result."""
     order = fetch_own_order(order_id)
-    held = next((each for each in order.evidence if each.media_id == media_id), None)
+    held = next((each for each in evidence.list_of_results(order) if each.media_id == media_id), None)
     held = held or evidence.find_in_case(order.case_id, media_id)
     if held is None:
         raise NotFound
@@ -141,7 +141,7 @@ def fetch_own_order(order_id: UUID) -> views.OrderView:
     """Return an order that the caller's department or community handles. Raises: UnknownOrder."""
     order = send_query(GetOrder(order_id=order_id))
     is_own = principal().department_at(order.community) in (order.department, *order.co_handlers)
-    if principal().working_community is not None and not is_own:
+    if principal().working_community is not None and not (is_own or order.passing):
         raise UnknownOrder
     return order
 

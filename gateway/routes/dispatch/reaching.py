@@ -48,10 +48,11 @@ def phone_of_reporter(order_id: UUID) -> Response:
     is anonymous, confidential, or a complaint about your department.
     """
     order = fetch_own_order(order_id)
-    department = _require_department_at_work(order)
-    name = (app_services().names.get() or {}).get(department)
-    reporter = send_query(
-        GetReporterForDepartment(case_id=order.case_id, department_name="" if name is None else name.zh)
+    names = app_services().names.get() or {}
+    # The number is withheld if the report complains about any of them.
+    reporter, *_ = (
+        send_query(GetReporterForDepartment(case_id=order.case_id, department_name=name.zh if name else ""))
+        for name in map(names.get, _list_units_at_work(order))
     )
     reveal = RevealPhone(
         person_id=reporter.account_id, number=reporter.number, stated_phone=reporter.stated_phone
@@ -59,12 +60,16 @@ def phone_of_reporter(order_id: UUID) -> Response:
     return answer(send_query(reveal))
 
 
-def _require_department_at_work(order: OrderView) -> str:
-    """Return the caller's department, if the order is signed and its part is open. Raises: NotInHand."""
-    own = principal().department_at(order.community)
+def _list_units_at_work(order: OrderView) -> tuple[str, ...]:
+    """Return the caller's department, or her community and the street that it works for.
+
+    Raises: NotInHand unless the order is signed and the part is open.
+    """
+    passed = (order.passing.community,) if order.passing and principal().working_community else ()
+    own = order.department if passed else principal().department_at(order.community)
     at_work = [
         each.department for each in order.parts if each.department == own and each.state == PartState.OPEN
     ]
     if order.state not in _SIGNED or not at_work:
         raise NotInHand
-    return at_work[0]
+    return (*passed, *at_work)

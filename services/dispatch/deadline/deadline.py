@@ -106,6 +106,16 @@ def sign_by(urgency: Urgency, clock: Clock) -> datetime:
     return working_time.compute_due(clock.now, limit, clock.calendar).at
 
 
+def compute_answer_time(due_at: datetime, clock: Clock) -> datetime:
+    """Return when a community has to answer a street whose own answer is due at `due_at`.
+
+    That is one working day earlier. If that has passed, it is the street's own time, or four working hours.
+    """
+    calendar = clock.calendar
+    earlier = calendar.find_moment(calendar.measure_work_until(due_at) - calendar.hours.length)
+    return next((at for at in (earlier, due_at) if at > clock.now), sign_by(Urgency.NORMAL, clock))
+
+
 def compute_review_time(day: date, calendar: Calendar) -> datetime:
     """Return when a suspension is reviewed: at opening time on that day, working day or not.
 

@@ -12,6 +12,7 @@ from contracts.registry.events import (
     DepartmentDefined,
     WorkingHoursDefined,
 )
+from contracts.registry.remits import RemitKind
 from services.dispatch.responsibility.matrix import assign, build_assignment
 from services.dispatch.responsibility.repository import (
     Department,
@@ -31,9 +32,12 @@ def save_assignment(event: CategoryDefined, uow: UnitOfWork) -> None:
 def save_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Save a department."""
     removed, browser_only = event.removed is True, event.browser_only is True
-    supervisor = None if event.remit is msgspec.UNSET else event.remit.supervisor
+    remit = event.remit or None
+    supervisor = remit.supervisor if remit and remit.kind is RemitKind.PROPERTY else None
+    streets = remit.places if remit and remit.kind is RemitKind.STREET else ()
     uow.store(Departments).put(
-        event.code, Department(event.code, event.name_zh, event.name_en, removed, browser_only, supervisor)
+        event.code,
+        Department(event.code, event.name_zh, event.name_en, removed, browser_only, supervisor, streets),
     )
     if browser_only:
         # Its first order may have overtaken this event.

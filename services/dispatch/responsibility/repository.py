@@ -37,6 +37,7 @@ department = sa.Table(
     sa.Column("removed", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("browser_only", sa.Boolean, nullable=False, server_default="false"),
     sa.Column("supervisor", sa.Text),
+    sa.Column("streets", JSONB, nullable=False, server_default="[]"),
 )
 
 _MATRIX = """
@@ -88,8 +89,8 @@ def select_categories_in(group: str) -> sa.Select[tuple[str]]:
 class Department(msgspec.Struct, frozen=True):
     """A department's code and names.
 
-    A `removed` department gets no new orders, and a `browser_only` department has no queue. Only a department
-    that works in some places has a `supervisor`.
+    A `removed` department gets no new orders, and a `browser_only` department has no queue. Only a property
+    company has a `supervisor`, and only a street office has `streets`.
     """
 
     code: str
@@ -98,6 +99,7 @@ class Department(msgspec.Struct, frozen=True):
     removed: bool = False
     browser_only: bool = False
     supervisor: str | None = None
+    streets: tuple[str, ...] = ()
 
 
 class Departments(TableStore[str, Department], table=department, upsert=True):
@@ -106,9 +108,14 @@ class Departments(TableStore[str, Department], table=department, upsert=True):
     _without_queue: frozenset[str] | None = None
 
     def find_supervisor(self, code: str) -> str | None:
-        """Return the bureau that supervises a property company or a street office; None for any other."""
+        """Return the bureau that supervises a property company; None for any other department."""
         found = self.get(code)
         return None if found is None else found.supervisor
+
+    def is_street(self, code: str) -> bool:
+        """Return whether a department is a street office."""
+        found = self.get(code)
+        return found is not None and bool(found.streets)
 
     def has_queue(self, code: str) -> bool:
         """Return whether messages can be sent to a department; one query serves a whole batch."""

@@ -9,13 +9,19 @@ from chassis.refusal import Forbidden, Invalid, Refusal
 from contracts.dispatch.views import OrderAction
 from contracts.states import PartState
 from services.dispatch.work_order.callers import Caller, authorize_step
-from services.dispatch.work_order.decision import build_guard_input
+from services.dispatch.work_order.decision import build_guard_input, is_open_to
 from services.dispatch.work_order.errors import UnknownResult, UnknownStatement
 from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.handling import get_part_state
 from services.dispatch.work_order.lifecycle import ORDER, By, Step
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder, find_own_party, limit_roles_for_order
+from services.dispatch.work_order.work_order import (
+    WorkOrder,
+    find_answering_party,
+    find_own_party,
+    find_readable_draft,
+    limit_roles_for_order,
+)
 from services.refusals import EvidenceMissing, TextTooShort
 
 # What has to be handed in where a condition refuses a step without it.
@@ -34,25 +40,45 @@ _ALSO_NEEDED: dict[Step, tuple[str, ...]] = {
 }
 
 
-def list_actions(found: OrderDetails, principal: Principal, *, now: datetime) -> tuple[OrderAction, ...]:
-    """Return the steps available to the caller, in table order."""
-    steps = (
-        _build_action_if_allowed(found, step, principal, now) for step in ORDER.commands_in(found.order.state)
+def list_actions(
+    found: OrderDetails, principal: Principal, *, now: datetime, needs_approval: bool = False
+) -> tuple[OrderAction, ...]:
+    """Return the steps available to the caller, in table order.
+
+    A draft is written with the form of a completion, so it is offered as that.
+    """
+    order = found.order
+    completion = Step.COMPLETE if find_answering_party(principal, order) == order.lead else Step.COMPLETE_PART
+    actions = (
+        _build_action_if_allowed(found, step, principal, now, needs_approval=needs_approval)
+        for step in ORDER.commands_in(order.state)
+        if not (needs_approval and step is completion)
     )
-    return tuple(each for each in steps if each is not None)
+    return tuple(
+        replace(each, step=completion) if each.step == Step.SUBMIT_DRAFT else each for each in actions if each
+    )
 
 
 def _build_action_if_allowed(
-    found: OrderDetails, step: Step, principal: Principal, now: datetime
+    found: OrderDetails, step: Step, principal: Principal, now: datetime, *, needs_approval: bool
 ) -> OrderAction | None:
     """Return a step with the inputs that it needs, or None if the caller cannot take it now."""
     try:
         by = authorize_step(limit_roles_for_order(found.order, principal), step, found.order.state)
     except Forbidden:
         return None
-    if not _may_act_on(found.order, by, principal):
+    if step is Step.SUBMIT_DRAFT:
+        by = by._replace(department=find_answering_party(principal, found.order) or "")
+        if not is_open_to(found.order, by.department):
+            return None
+    elif not _may_act_on(found.order, by, principal):
         return None
-    refusals = ORDER.refusals(found.order.state, step, _build_empty_guard_input(found, by, now))
+    # A result that replaces a draft keeps its files.
+    needs_no_file = found.order.written or find_readable_draft(principal, found.order) is not None
+    facts = replace(
+        _build_empty_guard_input(found, by, now), needs_approval=needs_approval, written=needs_no_file
+    )
+    refusals = ORDER.refusals(found.order.state, step, facts)
     if refusals is None:
         return None
     needs = [_list_missing_inputs(each) for each in refusals]
@@ -92,6 +118,7 @@ def _build_empty_guard_input(found: OrderDetails, by: Caller, now: datetime) -> 
     order = found.order
     has_open_parts = any(party.is_open for party in order.parties[1:])
     of_centre = PartState.OPEN if has_open_parts else None
+    own = order.party(by.department)
     return build_guard_input(
         order,
         by=by,
@@ -102,6 +129,8 @@ def _build_empty_guard_input(found: OrderDetails, by: Caller, now: datetime) -> 
         is_merged=found.is_merged,
         is_current=found.is_current,
         is_unattended=found.is_unattended,
+        is_street=found.is_street,
+        has_waiting_draft=own is not None and own.waiting_draft is not None,
         other_parts_open=has_open_parts,
         part=get_part_state(order, by.department) if by.role is By.DEPARTMENT else of_centre,
     )

@@ -22,11 +22,11 @@ from contracts.procedures import CENTRE
 from contracts.registry.events import UNKNOWN_PLACE
 from contracts.states import OPEN_ORDER_STATES
 from contracts.vocabulary import DeadlineReason, get_district_code
-from services.dispatch.deadline.deadline import Clock, Deadline, start_term
+from services.dispatch.deadline.deadline import Clock, Deadline, compute_answer_time, start_term
 from services.dispatch.work_order.callers import Caller
 from services.dispatch.work_order.guards import GuardInput
 from services.dispatch.work_order.lifecycle import Row, Step, transition
-from services.dispatch.work_order.party import Party
+from services.dispatch.work_order.party import Party, Passing
 from services.dispatch.work_order.work_order import WorkOrder
 
 
@@ -101,6 +101,7 @@ def build_events[E: WorkOrderEvent](
         grid=order.grid,
         at=at,
         restriction=order.restriction,
+        passed_to=order.passing.community if order.passing else UNSET,
         **more,
     )
     return (made,)
@@ -138,11 +139,24 @@ def renew_deadlines(
         if whose(party):
             due = due_of(party)
             term = start_term(due, order.whole, clock)
-            parties.append(msgspec.structs.replace(party, term=term))
+            passing = renew_passing(party.passing, order, due.at, clock)
+            parties.append(msgspec.structs.replace(party, term=term, passing=passing))
             rows.append(grant(order, party, due=due, reason=reason, clock=clock))
         else:
             parties.append(party)
     return tuple(parties), tuple(rows)
+
+
+def compute_passed_due(order: WorkOrder, due_at: datetime, clock: Clock) -> datetime:
+    """Return a community's due time, from the street's or from the city's if that is earlier."""
+    return compute_answer_time(min(due_at, order.city_due_at or due_at), clock)
+
+
+def renew_passing(
+    passing: Passing | None, order: WorkOrder, due_at: datetime, clock: Clock
+) -> Passing | None:
+    """Return a passing with the due time that follows from the street's."""
+    return passing and msgspec.structs.replace(passing, answer_by=compute_passed_due(order, due_at, clock))
 
 
 def offer_message(order: WorkOrder, department: str) -> ToDepartment:

@@ -5,7 +5,7 @@ from uuid import UUID
 from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
-from chassis.principal import COMMUNITY_WORK
+from chassis.principal import COMMUNITY_WORK, Principal
 from contracts.dispatch.commands import (
     AskExtension,
     AskSuspension,
@@ -24,14 +24,25 @@ from services.dispatch.deadline.clock import get_clock
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import absences, handling, requests, result
+from services.dispatch.work_order.callers import authorize_step
 from services.dispatch.work_order.corrections.taking_back import RETURNED, pass_to_supervisor
 from services.dispatch.work_order.decision import StepOutcome
+from services.dispatch.work_order.drafts import steps as drafts
+from services.dispatch.work_order.drafts.approvers import ChosenApprovers
 from services.dispatch.work_order.errors import ResultConflict, StatementConflict, UnknownOrder
 from services.dispatch.work_order.lifecycle import Step
-from services.dispatch.work_order.persistence import load_for_step, save_outcome
+from services.dispatch.work_order.persistence import StepInfo, load_for_step, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders, Results, Statements
 from services.dispatch.work_order.result import NamedStatement
-from services.dispatch.work_order.work_order import WorkOrder, require_party
+from services.dispatch.work_order.work_order import (
+    WorkOrder,
+    check_version,
+    find_answering_party,
+    find_own_party,
+    find_readable_draft,
+    get_working_unit,
+    require_party,
+)
 from services.refusals import OwnAnswer
 
 
@@ -45,8 +56,7 @@ def sign_order(command: SignOrder, uow: UnitOfWork) -> OrderReceipt:
 def return_order(command: ReturnOrder, uow: UnitOfWork) -> OrderReceipt:
     """退回: return an order to the guidance centre.
 
-    If a property company or a street office returns an order, the order goes to its supervising bureau
-    instead.
+    A property company's order goes to its supervising bureau instead.
     """
     order, move = load_for_step(command, Step.RETURN, uow)
     cases = uow.store(Cases)
@@ -96,6 +106,8 @@ def ask_suspension(command: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
 def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
     """协办办结: complete a co-handler's part."""
     order, move = load_for_step(command, Step.COMPLETE_PART, uow)
+    if move.by.department != order.lead and (drafted := _draft_if_reviewed(command, order, uow)):
+        return drafted
     outcome = handling.complete_part(
         order,
         uow.store(Results).get(command.result_id),
@@ -108,7 +120,19 @@ def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
 
 
 def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
-    """办结反馈: complete an order with its result."""
+    """办结反馈: complete an order with its result, unless that needs somebody's approval.
+
+    A conclusion needs none, because intake has already recorded it.
+    """
+    found = uow.store(Orders).get(command.order_id)
+    is_for_lead = found is not None and find_answering_party(uow.principal, found) == found.lead
+    if (
+        found
+        and is_for_lead
+        and not command.concluded
+        and (drafted := _draft_if_reviewed(command, found, uow))
+    ):
+        return drafted
     order, move = load_for_step(command, Step.COMPLETE, uow)
     check_lead_may_complete(order, uow, concluded=command.concluded is True)
     outcome = handling.complete(
@@ -123,6 +147,37 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
     return save_outcome(add_workers(outcome, uow), uow, move)
 
 
+def _draft_if_reviewed(
+    command: CompleteOrder | CompletePart, order: WorkOrder, uow: UnitOfWork
+) -> OrderReceipt | None:
+    """提交审核: save a completion as a draft if it needs approval; otherwise do nothing and return None."""
+    if uow.principal.account is None:
+        return None
+    _, department = _require_answering_party(order, uow.principal)
+    approvers = uow.store(ChosenApprovers).list_present(get_working_unit(order, department))
+    if not drafts.needs_approval(order, uow.principal, approvers):
+        return None
+    check_version(order, command.expected_version)
+    by = authorize_step(uow.principal, Step.SUBMIT_DRAFT, order.state)._replace(department=department)
+    is_member = find_own_party(uow.principal, order) is not None
+    outcome = drafts.submit(
+        order,
+        uow.store(Results).get(command.result_id),
+        result_sha256=command.result_sha256,
+        community=order.passing.community if order.passing and not is_member else None,
+        approvers=approvers,
+        by=by,
+        now=uow.now,
+    )
+    return save_outcome(outcome, uow, StepInfo(Step.SUBMIT_DRAFT, by))
+
+
+def _require_answering_party(order: WorkOrder | None, principal: Principal) -> tuple[WorkOrder, str]:
+    """Return the order and the party for which the caller answers. Raises: Forbidden, UnknownOrder."""
+    department = order and find_answering_party(principal, order)
+    return (order, department) if order and department else require_party(order, principal)
+
+
 def check_lead_may_complete(order: WorkOrder, uow: UnitOfWork, *, concluded: bool = False) -> None:
     """Check what the order's table does not know of its case. Raises: OwnAnswer, PersonAbsent."""
     if order.is_running and order.restriction.recuses(order.lead):
@@ -132,9 +187,15 @@ def check_lead_may_complete(order: WorkOrder, uow: UnitOfWork, *, concluded: boo
 
 
 def hand_in_result(command: HandInResult, uow: UnitOfWork) -> ResultReceipt:
-    """Save a department's result and return its hash. Repeating the same result is harmless."""
-    order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
+    """Save a department's result and return its hash. Repeating the same result is harmless.
+
+    A result without files keeps those of the draft that it replaces.
+    """
+    order, department = _require_answering_party(uow.store(Orders).get(command.order_id), uow.principal)
     results = uow.store(Results)
+    draft = find_readable_draft(uow.principal, order)
+    if draft and not command.evidence and (earlier := results.get(draft.result_id)):
+        command = replace(command, evidence=earlier.evidence)
     new = result.hand_in(command, department=department, by=uow.principal.account, now=uow.now)
     existing = results.get(new.id)
     if existing is not None and (existing.sha256, existing.department) != (new.sha256, new.department):
@@ -179,7 +240,8 @@ def add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
     for party in order.parties:
         result_id = order.result_id if party.department == order.lead else party.result_id
         found = uow.store(Results).get(result_id) if result_id else None
-        others = {party.assignee, found.handed_in_by if found else None} - {own, None}
+        authors = (found.handed_in_by if found else None, party.draft.by if party.draft else None)
+        others = {party.assignee, *authors} - {own, None}
         workers |= others
         if others and party.department == COMMUNITY_WORK:
             # Dispatch does not know which posts they hold in their community.

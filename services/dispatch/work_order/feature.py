@@ -3,7 +3,17 @@
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
-from chassis.features import ONLY_IDS, Every, Feature, ReplyQueues, WhenDue, erased, impersonal, kept
+from chassis.features import (
+    NAMES_STAFF,
+    ONLY_IDS,
+    Every,
+    Feature,
+    ReplyQueues,
+    WhenDue,
+    erased,
+    impersonal,
+    kept,
+)
 from services.blackout import CASE_ID, TextTable
 from services.dispatch import metrics
 from services.dispatch.hooks import CASE_TEXTS
@@ -20,6 +30,8 @@ from services.dispatch.work_order import (
     timer_handlers,
     todos,
 )
+from services.dispatch.work_order.drafts import handlers as draft_handlers
+from services.dispatch.work_order.drafts import queries as draft_queries
 from services.dispatch.work_order.matters import MATTERS
 from services.dispatch.work_order.replies import outcomes
 from services.dispatch.work_order.replies.handlers import ReplyProcessor
@@ -38,8 +50,14 @@ def _count_open(database: Database) -> None:
 
 
 WORK_ORDERS = Feature(
-    commands=routes.COMMANDS,
-    queries=(*queries.QUERIES, *outcomes.QUERIES, *counts.QUERIES, *deadline_queries.QUERIES),
+    commands=(*routes.COMMANDS, *draft_handlers.COMMANDS),
+    queries=(
+        *queries.QUERIES,
+        *outcomes.QUERIES,
+        *counts.QUERIES,
+        *deadline_queries.QUERIES,
+        *draft_queries.QUERIES,
+    ),
     events=(*handlers.EVENTS, *absences.EVENTS, *city_deadlines.EVENTS),
     timers=(
         Every("count_open", _count_open, seconds=5.0, first_only=True),
@@ -58,6 +76,7 @@ WORK_ORDERS = Feature(
     tables=(
         erased("work_order", "work_order_result", "work_order_statement", "work_order_timeline"),
         kept("work_order_case", why=ONLY_IDS),
+        kept("unit_approvers", why=NAMES_STAFF),
         impersonal("case_absence", "deadline", "due", "refused_reply", "work_order_part", "work_order_told"),
     ),
     hooks=(

@@ -5,8 +5,9 @@ from uuid import UUID
 
 import msgspec
 
-from chassis.refusal import Conflict
+from chassis.refusal import Conflict, Forbidden
 from contracts.dispatch.commands import StatementKind
+from contracts.dispatch.drafts import PassingRefusal
 from contracts.states import PartState
 from contracts.vocabulary import Kind, MediaKind, Urgency
 from services.dispatch.work_order import errors
@@ -65,6 +66,10 @@ class GuardInput(msgspec.Struct, frozen=True, kw_only=True):
     written: bool = False
     is_unattended: bool = False
     accuses_centre: bool = False
+    is_street: bool = False
+    passing_refusal: PassingRefusal | None = None
+    needs_approval: bool = False
+    has_waiting_draft: bool = False
     statement: Statement | None = None
     statement_kind: StatementKind | None = None
     statement_id: UUID | None = None
@@ -104,6 +109,40 @@ def require_unattended_lead(facts: GuardInput) -> None:
     """The lead has neither an account nor software. Raises: Conflict."""
     if not facts.is_unattended:
         raise Conflict("this unit can answer for itself; urge it, or recall the order")
+
+
+def require_street(facts: GuardInput) -> None:
+    """The lead is a street office. Raises: Forbidden."""
+    if not facts.is_street:
+        raise Forbidden("only a street office can pass an order down")
+
+
+def require_passable(facts: GuardInput) -> None:
+    """The case is neither private nor a danger, and the community is not a co-handler. Raises: Conflict."""
+    if facts.passing_refusal is PassingRefusal.PRIVATE:
+        raise Conflict("this matter is private or concerns local staff; handle it yourselves")
+    if facts.passing_refusal is PassingRefusal.DANGER:
+        raise Conflict("a danger cannot wait to be passed down; handle it yourselves")
+    if facts.passing_refusal is PassingRefusal.CO_HANDLER:
+        raise Conflict("this community already has its own part of the order; wait for its result")
+
+
+def require_approval_needed(facts: GuardInput) -> None:
+    """The caller works for the street, or her unit has approvers and she is not one. Raises: Conflict."""
+    if not facts.needs_approval:
+        raise Conflict("your answer needs no approval; complete the order")
+
+
+def require_waiting_draft(facts: GuardInput) -> None:
+    """The draft that the caller has read waits for review. Raises: Conflict."""
+    if not facts.has_waiting_draft:
+        raise Conflict("this answer has been replaced or reviewed; read the order again")
+
+
+def require_approver(facts: GuardInput) -> None:
+    """The caller is an approver, her unit has none, or the work is urgent. Raises: Forbidden."""
+    if facts.needs_approval:
+        raise Forbidden("only your unit's approvers may do this")
 
 
 def require_second_person(facts: GuardInput) -> None:

@@ -26,7 +26,7 @@ from services.dispatch.work_order.decision import (
 )
 from services.dispatch.work_order.errors import NotTheLead, PartNotOpen
 from services.dispatch.work_order.lifecycle import State, Step
-from services.dispatch.work_order.party import Ending, Party
+from services.dispatch.work_order.party import Ending
 from services.dispatch.work_order.result import CLOCK_TOLERANCE, NamedStatement, Result
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 from services.offline import resolve_offline_time
@@ -110,7 +110,7 @@ def complete_part(
         result=result,
         result_sha256=result_sha256,
     )
-    parties = _update_party(order, by.department, state=PartState.DONE, result_id=result and result.id)
+    parties = order.change_party(by.department, state=PartState.DONE, result_id=result and result.id)
     done = apply_row(order, row, parties=parties)
     events = build_events(
         WorkOrderPartCompleted,
@@ -133,7 +133,7 @@ def excuse_part(order: WorkOrder, *, department: str, reason: str, by: Caller, n
     """
     part = get_part_state(order, department)
     row = check_step(order, Step.EXCUSE_PART, by=by, now=now, named=department, part=part, reason=reason)
-    excused = apply_row(order, row, parties=_update_party(order, department, state=PartState.EXCUSED))
+    excused = apply_row(order, row, parties=order.change_party(department, state=PartState.EXCUSED))
     return StepOutcome(
         excused,
         build_events(WorkOrderPartExcused, excused, at=now, party=department),
@@ -170,7 +170,7 @@ def complete(
     completed = apply_row(
         order,
         row,
-        parties=_update_party(order, by.department, state=PartState.DONE),
+        parties=order.change_party(by.department, state=PartState.DONE),
         completed_at=done or now,
         ended_at=now,
         result_id=result and result.id,
@@ -250,10 +250,3 @@ def get_part_state(order: WorkOrder, department: str) -> PartState | None:
     """Return the state of a co-handler's part; None for the lead and other departments."""
     party = order.party(department)
     return party.state if party is not None and party.part is Part.CO_HANDLER else None
-
-
-def _update_party(order: WorkOrder, department: str, **changes: object) -> tuple[Party, ...]:
-    return tuple(
-        msgspec.structs.replace(party, **changes) if party.department == department else party
-        for party in order.parties
-    )

@@ -39,6 +39,10 @@ class Step(StrEnum):
     EXCUSE_PART = "excuse_part"  # 协办免办
     COMPLETE = "complete"  # 办结反馈
     ANSWER_FOR_UNIT = "answer_for_unit"  # 代录答复
+    PASS_DOWN = "pass_down"  # 转派  # noqa: S105
+    SUBMIT_DRAFT = "submit_draft"  # 提交审核
+    APPROVE_DRAFT = "approve_draft"  # 审核通过
+    SEND_DRAFT_BACK = "send_draft_back"  # 退回重办
 
 
 class By(StrEnum):
@@ -131,6 +135,19 @@ TABLE: tuple[Row, ...] = (
                 guard=(guards.require_lead, guards.require_no_open_part),
                 evidence=(guards.require_result, guards.require_enough_evidence),
                 limit="due in the deadline ledger", emits=events.WorkOrderCompleted),
+    # 转派 by a street, which signs first if it has not
+    *(_department(state, Step.PASS_DOWN, state, guard=(guards.require_lead, guards.require_street),
+                  evidence=(guards.require_passable,), emits=events.WorkOrderPassedDown)
+      for state in (State.OFFERED, State.SIGNED, State.SUSPENDED)),
+    # 审核 of an answer inside its unit; completing follows the approval
+    _department(State.SIGNED, Step.SUBMIT_DRAFT, State.SIGNED, guard=(guards.require_approval_needed,),
+                evidence=(guards.require_result, guards.require_enough_evidence),
+                emits=events.WorkOrderDrafted),
+    _department(State.SIGNED, Step.APPROVE_DRAFT, State.SIGNED,
+                guard=(guards.require_waiting_draft, guards.require_approver)),
+    _department(State.SIGNED, Step.SEND_DRAFT_BACK, State.SIGNED,
+                guard=(guards.require_waiting_draft, guards.require_approver),
+                evidence=(guards.require_reason,), emits=events.WorkOrderDraftSentBack),
     # 代录答复 for a lead that cannot answer itself; signing and completing follow in its name
     *(_dispatcher(state, Step.ANSWER_FOR_UNIT, state,
                   guard=(guards.require_unattended_lead, guards.require_second_person,

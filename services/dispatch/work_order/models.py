@@ -71,6 +71,8 @@ work_order_part = sa.Table(
     sa.Column("offered_at", _TIME, nullable=False),
     sa.Column("open", sa.Boolean, nullable=False),
     sa.Column("runs_to", _TIME),
+    sa.Column("passed_to", sa.Text),
+    sa.Index("work_order_part_passed", "passed_to", postgresql_where=sa.text("passed_to IS NOT NULL")),
     sa.Index("work_order_part_newest", "department", "offered_at", "order_id"),
     sa.Index(
         "work_order_part_open", "department", "offered_at", "order_id", postgresql_where=sa.text("open")
@@ -200,6 +202,15 @@ staff_unit = sa.Table(
     metadata,
     sa.Column("account_id", UUID, primary_key=True),
     sa.Column("unit", sa.Text),
+)
+
+unit_approvers = sa.Table(
+    "unit_approvers",
+    metadata,
+    sa.Column("unit", sa.Text, primary_key=True),
+    sa.Column("accounts", JSONB, nullable=False),
+    sa.Column("set_at", _TIME, nullable=False),
+    sa.Column("set_by", UUID),
 )
 
 duty_phone = sa.Table(

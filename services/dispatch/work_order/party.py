@@ -12,6 +12,27 @@ from contracts.vocabulary import SuspensionReason
 from services.dispatch.deadline.deadline import Term
 
 
+class Passing(msgspec.Struct, frozen=True, kw_only=True):
+    """转派: the community that does a street's work, with the street's instruction and its own due time."""
+
+    community: str
+    text: str
+    answer_by: datetime
+
+
+class Draft(msgspec.Struct, frozen=True, kw_only=True):
+    """A result that has not left its unit. It waits for review, unless it was sent back with a `reason`.
+
+    `community` is set if the author works for the community that the order was passed down to.
+    """
+
+    result_id: UUID
+    at: datetime
+    by: UUID | None
+    community: str | None = None
+    reason: str | None = None
+
+
 class Party(msgspec.Struct, frozen=True, kw_only=True):
     """A department in an order, with its own deadline. `result_id` is a co-handler's own result.
 
@@ -29,6 +50,13 @@ class Party(msgspec.Struct, frozen=True, kw_only=True):
     progress_at: datetime | None = None
     assignee: UUID | None = None
     crew: str | None = None
+    passing: Passing | None = None
+    draft: Draft | None = None
+
+    @property
+    def waiting_draft(self) -> Draft | None:
+        """The draft, if it waits for review."""
+        return self.draft if self.is_open and self.draft and self.draft.reason is None else None
 
     @property
     def is_open(self) -> bool:

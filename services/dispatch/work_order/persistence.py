@@ -2,11 +2,11 @@
 
 from datetime import datetime
 from functools import partial
-from typing import NamedTuple, Protocol
-from uuid import UUID
+from typing import NamedTuple
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
+from contracts.dispatch.commands import OrderCommand
 from contracts.dispatch.views import OrderReceipt
 from services.dispatch import metrics
 from services.dispatch.deadline.repository import Ledger, Schedule, Timetable
@@ -37,19 +37,7 @@ class StepInfo(NamedTuple):
     kind: Trigger = Trigger.COMMAND
 
 
-class StepCommand(Protocol):
-    """A command that requests a step of an order."""
-
-    @property
-    def order_id(self) -> UUID:
-        """The id of the order."""
-
-    @property
-    def expected_version(self) -> int | None:
-        """The version that the caller last saw; None skips the check."""
-
-
-def load_for_step(command: StepCommand, step: Step, uow: UnitOfWork) -> tuple[WorkOrder, StepInfo]:
+def load_for_step(command: OrderCommand, step: Step, uow: UnitOfWork) -> tuple[WorkOrder, StepInfo]:
     """Lock an order and authorize the caller for a step; departments act on their own orders only.
 
     Raises: Forbidden, UnknownOrder, NotTheSandbox, StaleVersion.
@@ -66,7 +54,7 @@ def load_for_step(command: StepCommand, step: Step, uow: UnitOfWork) -> tuple[Wo
         raise UnknownOrder
     if order.sandbox and by.role is not By.DEPARTMENT:
         raise NotTheSandbox
-    check_version(order, command.expected_version)
+    check_version(order, getattr(command, "expected_version", None))
     return order, StepInfo(step, by)
 
 

@@ -34,12 +34,14 @@ from services.dispatch.responsibility.repository import department_exists
 from services.dispatch.work_order import proceedings, reads
 from services.dispatch.work_order.actions import list_actions
 from services.dispatch.work_order.decision import get_due_time
+from services.dispatch.work_order.drafts.approvers import list_approvers, require_unit
+from services.dispatch.work_order.drafts.steps import needs_approval
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State, Step
 from services.dispatch.work_order.offering import is_designated_after
 from services.dispatch.work_order.party import Waiting
 from services.dispatch.work_order.visibility import build_view, filter_history, may_follow, may_read, may_see
-from services.dispatch.work_order.work_order import WorkOrder
+from services.dispatch.work_order.work_order import WorkOrder, find_answering_party
 from services.refusals import UnknownDepartment
 from services.visibility import SEES_DISTRICT
 
@@ -86,7 +88,8 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         waiting=_parse_enum(Waiting, query.waiting, field="waiting"),
         overdue=query.overdue,
         due_before=_check_time(query.due_before),
-        case=_build_case_filters(query) | _build_community_filter(principal, query),
+        case=_build_case_filters(query),
+        for_community=_is_for_community(principal, query),
         case_ids=query.case_ids,
         or_number=query.or_number,
         communities=query.communities,
@@ -104,11 +107,13 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         if is_named and not department_exists(connection, str(department)):
             raise UnknownDepartment(department=department)
         found, now = reads.list_page(connection, filters), cell_now(connection)
+        approvers = _list_own_approvers(connection, principal)
     page, next_cursor = _CURSORS.page(
         found, filters.limit, lambda last: _build_cursor_after(last.order, filters)
     )
     return OrderPage(
-        items=tuple(_build_order_view(principal, each, now) for each in page), next_cursor=next_cursor
+        items=tuple(_build_order_view(principal, each, approvers, now) for each in page),
+        next_cursor=next_cursor,
     )
 
 
@@ -166,13 +171,22 @@ def count_waiting(database: Database) -> dict[str, int]:
     return {waiting.value: counts.get(waiting.value, 0) for waiting in Waiting}
 
 
-def _build_order_view(principal: Principal, found: reads.OrderDetails, now: datetime) -> OrderView:
+def _list_own_approvers(connection: Connection, principal: Principal) -> tuple[UUID, ...]:
+    return () if principal.department is None else list_approvers(connection, require_unit(principal))
+
+
+def _build_order_view(
+    principal: Principal, found: reads.OrderDetails, approvers: tuple[UUID, ...], now: datetime
+) -> OrderView:
     """Return an order as the caller sees it, with the steps that the caller may take."""
-    actions = list_actions(found, principal, now=now)
+    is_answering = find_answering_party(principal, found.order) is not None
+    is_reviewed = is_answering and needs_approval(found.order, principal, approvers)
+    actions = list_actions(found, principal, now=now, needs_approval=is_reviewed)
     may_redirect = any(each.step == Step.REDIRECT for each in actions)
     return msgspec.structs.replace(
         build_view(principal, found),
         actions=actions,
+        needs_approval=is_reviewed or msgspec.UNSET,
         designates=may_redirect and is_designated_after(found.returned_by),
     )
 
@@ -181,9 +195,10 @@ def _build_views_with_history(
     connection: Connection, principal: Principal, found: list[reads.OrderDetails], now: datetime
 ) -> tuple[OrderView, ...]:
     steps = history.load_steps(connection, [each.order.id for each in found])
+    approvers = _list_own_approvers(connection, principal)
     return tuple(
         msgspec.structs.replace(
-            _build_order_view(principal, each, now),
+            _build_order_view(principal, each, approvers, now),
             history=filter_history(principal, each.order, steps[each.order.id])
             if may_read(principal, each)
             else (),
@@ -214,12 +229,12 @@ def _choose_assignee_to_list(principal: Principal, query: ListOrders, department
     return query.assignee
 
 
-def _build_community_filter(principal: Principal, query: ListOrders) -> dict[str, object]:
-    """Return the filter that keeps a community's staff to their community. Raises: Forbidden."""
+def _is_for_community(principal: Principal, query: ListOrders) -> bool:
+    """Return whether the list is kept to the work of the caller's community. Raises: Forbidden."""
     own = None if principal.has(*SEES_DISTRICT) else principal.working_community
     if own is not None and query.community not in (None, own):
         raise Forbidden("a department can only list its own orders")
-    return {} if own is None else {"community": own}
+    return own is not None
 
 
 def _parse_enum[E: StrEnum](words: type[E], text: str | None, *, field: str) -> E | None:
@@ -253,7 +268,7 @@ def _check_page_size(limit: int) -> int:
 def _build_cursor_after(last: WorkOrder, filters: reads.OrderFilters) -> _Cursor:
     if filters.order is not PageOrder.DUE:
         return _Cursor(last.offered_at, last.id, filters.order)
-    due_at = get_due_time(last, filters.department or last.lead)
+    due_at = get_due_time(last, filters.department if filters.department in last.departments else last.lead)
     rank = rank_danger(danger=last.danger, certain=not last.possible)
     return _Cursor(last.offered_at, last.id, filters.order, due_at, rank)
 

@@ -8,15 +8,17 @@ from uuid import UUID
 import msgspec
 import sqlalchemy as sa
 from sqlalchemy import Connection
-from sqlalchemy.dialects.postgresql import array
+from sqlalchemy.dialects.postgresql import JSONB, array
 
-from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_values, inline, text_at
+from chassis.data.sql import Condition, Expression, Query, equals_any, fetch_values, inline, json_at, text_at
 from chassis.principal import Principal
+from contracts.dispatch.commands import ContactRecord
 from contracts.dispatch.views import SupervisionView
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import CaseAudience, Procedure
 from contracts.vocabulary import Evidence
 from services.danger_order import build_rank
+from services.dispatch.responsibility.repository import department as departments
 from services.dispatch.responsibility.repository import select_categories_in
 from services.dispatch.work_order.lifecycle import State
 from services.dispatch.work_order.models import (
@@ -28,7 +30,7 @@ from services.dispatch.work_order.models import (
     work_order_statement,
 )
 from services.dispatch.work_order.party import Waiting
-from services.dispatch.work_order.unattended import is_unattended
+from services.dispatch.work_order.unattended import is_unattended, lacks_account
 from services.dispatch.work_order.work_order import WorkOrder
 from services.visibility import RestrictionColumns, get_visibility, is_not_hidden_from
 
@@ -45,12 +47,15 @@ _RESTRICTION = sa.case(
 
 
 def _select_part_results() -> Expression:
-    """Build the subquery for the co-handlers' results, as a JSON object by result id."""
+    """Build the subquery for the co-handlers' results and all drafts, as a JSON object by result id."""
     own = work_order_result.alias("own")
-    parties = sa.func.jsonb_to_recordset(_order.c.parties).table_valued(sa.column("result_id", sa.UUID))
+    parties = sa.func.jsonb_to_recordset(_order.c.parties).table_valued(
+        sa.column("result_id", sa.UUID), sa.column("draft", JSONB)
+    )
     party = parties.render_derived(name="party", with_types=True)
-    by_id = sa.func.jsonb_object_agg(own.c.id, _build_object(own.c.text, own.c.evidence))
-    return sa.select(by_id).select_from(party.join(own, own.c.id == party.c.result_id)).scalar_subquery()
+    by_id = sa.func.jsonb_object_agg(own.c.id, _build_object(own.c.text, own.c.evidence, own.c.contact))
+    result_id = sa.func.coalesce(party.c.result_id, sa.cast(text_at(party.c.draft, "result_id"), sa.UUID))
+    return sa.select(by_id).select_from(party.join(own, own.c.id == result_id)).scalar_subquery()
 
 
 def _build_object(*columns: sa.ColumnElement[Any]) -> Expression:
@@ -69,6 +74,7 @@ def _select_details() -> Query:
     is_supervised = sa.and_(
         supervision.c.case_id == _order.c.case_id, supervision.c.ended_at.is_(None), is_current
     )
+    streets = sa.select(departments.c.code).where(departments.c.streets != inline("[]"))
     supervision_view = _build_object(supervision.c.text, supervision.c.due_on, supervision.c.at)
     return (
         sa.select(
@@ -79,6 +85,10 @@ def _select_details() -> Query:
             sa.func.coalesce(_case.c.merged, sa.false()).label("is_merged"),
             sa.func.coalesce(is_current, sa.false()).label("is_current"),
             is_unattended(_order.c.lead, _order.c.community).label("is_unattended"),
+            _order.c.lead.in_(streets).label("is_street"),
+            lacks_account(text_at(json_at(_order.c.parties, 0), "passing", "community")).label(
+                "is_passed_to_nobody"
+            ),
             result.c.text.label("result_text"),
             sa.func.coalesce(result.c.evidence, inline("[]")).label("evidence"),
             asked.c.text.label("asked_text"),
@@ -134,6 +144,7 @@ class OrderFilters(NamedTuple):
     `due_before` and `overdue` test the running deadline of `department`, or of any party if no department is
     given. `drills` is true if sandbox orders are included. `case` holds required values of the columns copied
     from the case. `case_ids` restricts the list to those cases, and those whose number contains `or_number`.
+    `for_community` restricts it to the work of the reader's community.
     """
 
     department: str | None
@@ -152,6 +163,7 @@ class OrderFilters(NamedTuple):
     assignee: UUID | None = None
     supervised: bool = False
     reader: Principal | None = None
+    for_community: bool = False
 
 
 class _Sorting(NamedTuple):
@@ -180,10 +192,11 @@ _DUE_TO_CENTRE = _Sorting(
 
 
 class PartResult(msgspec.Struct, frozen=True):
-    """The result of a co-handling department."""
+    """The result of a co-handling department, or a draft."""
 
     text: str
     evidence: tuple[Evidence, ...]
+    contact: ContactRecord
 
 
 class OrderDocuments(msgspec.Struct, frozen=True, kw_only=True):
@@ -211,6 +224,8 @@ class OrderDetails(NamedTuple):
     is_merged: bool = False
     is_current: bool = True
     is_unattended: bool = False
+    is_street: bool = False
+    is_passed_to_nobody: bool = False
 
 
 def find_order(connection: Connection, order_id: UUID) -> OrderDetails | None:
@@ -253,6 +268,25 @@ def select_visible(reader: Principal, department: str | None = None, *, drills: 
     return (query if drills else query.where(~_order.c.sandbox)).subquery()
 
 
+def is_work_of(reader: Principal, order: sa.FromClause, part: sa.FromClause) -> Condition:
+    """Build the condition that a part is that of the reader's unit, or was passed down to her community."""
+    is_own = part.c.department == reader.department
+    if reader.working_community is None:
+        return is_own
+    is_passed = equals_any(part.c.passed_to, reader.communities) & is_public(order.c.restriction)
+    return (is_own & (order.c.community == reader.working_community)) | is_passed
+
+
+def is_public(restriction: Expression) -> Condition:
+    """Build the opposite of `Restriction.is_private`."""
+    return sa.and_(
+        text_at(restriction, "procedure") == inline(Procedure.REPAIR),
+        json_at(restriction, "confidential") == inline("false"),
+        sa.func.coalesce(text_at(restriction, "audience"), inline(CaseAudience.COMMUNITY))
+        == inline(CaseAudience.COMMUNITY),
+    )
+
+
 def count_open(connection: Connection) -> dict[str, int]:
     """Return the number of orders in each state that is not final."""
     return {row.state: row.number for row in connection.execute(_OPEN)}
@@ -290,7 +324,7 @@ def _build_filters(filters: OrderFilters) -> Iterator[Condition]:
     if isinstance(category := filters.case.get("category"), str):
         yield (_order.c.category == category) | _order.c.category.in_(select_categories_in(category))
     equal |= {
-        _part.c.department: filters.department,
+        _part.c.department: None if filters.for_community else filters.department,
         _order.c.state: filters.state,
         _order.c.waits: filters.waiting,
     }
@@ -308,6 +342,7 @@ def _build_filters(filters: OrderFilters) -> Iterator[Condition]:
         yield supervision.c.case_id.is_not(None)
     if filters.reader is not None:
         yield _is_visible_to(filters.reader, filters.department)
+        yield is_work_of(filters.reader, _order, _part) if filters.for_community else sa.true()
     if not filters.drills:
         yield ~_order.c.sandbox
     if filters.overdue:
@@ -359,4 +394,6 @@ def _to_details(row: dict[str, Any]) -> OrderDetails:
         is_merged=row["is_merged"],
         is_current=row["is_current"],
         is_unattended=row["is_unattended"],
+        is_street=row["is_street"],
+        is_passed_to_nobody=row["is_passed_to_nobody"],
     )

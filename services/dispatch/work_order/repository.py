@@ -105,6 +105,7 @@ def _build_party_rows(order: WorkOrder) -> list[dict[str, object]]:
             "offered_at": order.offered_at,
             "open": is_open_to(order, party.department),
             "runs_to": get_due_time(order, party.department),
+            "passed_to": party.passing and party.passing.community,
         }
         for party in order.parties
     ]

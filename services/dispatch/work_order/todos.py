@@ -5,7 +5,7 @@ from datetime import datetime
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
-from sqlalchemy.dialects.postgresql import TIMESTAMP
+from sqlalchemy.dialects.postgresql import JSONB, TIMESTAMP
 
 from chassis.data.sql import Expression, Query, inline, is_one_of, json_at, text_at
 from chassis.data.working_years import read_calendar
@@ -14,9 +14,10 @@ from chassis.local_time import get_day_start, to_local_day
 from chassis.principal import Principal
 from contracts.procedures import Procedure
 from contracts.todos import TodoKind
-from contracts.vocabulary import Role
+from contracts.vocabulary import Role, Urgency
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order import reads
+from services.dispatch.work_order.drafts.approvers import require_unit, select_approvers
 from services.dispatch.work_order.lifecycle import Step
 from services.dispatch.work_order.models import work_order_part, work_order_timeline
 from services.dispatch.work_order.party import Waiting
@@ -25,6 +26,7 @@ from services.todos import NOW, select_todos
 
 _part, _entry = work_order_part.c, work_order_timeline.c
 _URGED = inline("$[*] ? (@.urged_at != null && @.department == $department)")
+_PARTY = inline("$[*] ? (@.department == $department)")
 _URGED_SINCE = sa.bindparam("urged_since", type_=TIMESTAMP(timezone=True))
 
 
@@ -54,7 +56,7 @@ def is_confidential(restriction: Expression) -> Expression:
     )
 
 
-def _select_orders(kind: TodoKind, orders: sa.Subquery, **columns: Expression) -> Query:
+def _select_orders(kind: TodoKind | Expression, orders: sa.Subquery, **columns: Expression) -> Query:
     order = orders.c
     department = columns.get("department", order.lead)
     of_department = sa.func.jsonb_build_object(inline("department"), department)
@@ -79,11 +81,37 @@ def _select_parts(kind: TodoKind, orders: sa.Subquery) -> Query:
 
 
 def _select_own(principal: Principal) -> Iterator[Query]:
-    department, community = principal.department, principal.working_community
-    if department is not None:
-        orders = reads.select_visible(principal, department, drills=department == SANDBOX)
-        query = _select_parts(TodoKind.ORDER, orders).where(_part.department == department, _part.open)
-        yield query if community is None else query.where(orders.c.community == community)
+    """Select a unit's orders. A street keeps those that it has passed down; a draft is for its approvers."""
+    if (department := principal.department) is None:
+        return
+    orders = reads.select_visible(principal, department, drills=department == SANDBOX)
+    of_part = sa.func.jsonb_build_object(inline("department"), _part.department)
+    party = sa.func.jsonb_path_query_first(orders.c.parties, _PARTY, of_part, type_=JSONB)
+    is_own, is_sent_back = _part.department == department, text_at(party, "draft", "reason").is_not(None)
+    is_drafted = text_at(party, "draft", "result_id").is_not(None) & ~is_sent_back
+    answer_by = sa.cast(text_at(party, "passing", "answer_by"), TIMESTAMP(timezone=True))
+    query = _select_orders(
+        sa.case((is_drafted, inline(TodoKind.REVIEW)), else_=inline(TodoKind.ORDER)),
+        orders,
+        department=_part.department,
+        due_at=sa.case((is_own | _part.runs_to.is_(None), _part.runs_to), else_=answer_by),
+        assignee=sa.case((is_own, text_at(party, "assignee"))),
+        crew=sa.case((is_own, text_at(party, "crew"))),
+        passed_to=sa.case((is_own & reads.is_public(orders.c.restriction), _part.passed_to)),
+        rework=(orders.c.cycle > inline(1)) | is_sent_back,
+    )
+    yield query.join(work_order_part, _part.order_id == orders.c.id).where(
+        _part.open,
+        reads.is_work_of(principal, orders, work_order_part),
+        ~is_drafted | (is_own & _may_approve(principal, orders)),
+    )
+
+
+def _may_approve(principal: Principal, orders: sa.Subquery) -> Expression:
+    """Return the opposite of `needs_approval` for a member of the order's unit."""
+    approvers = select_approvers(require_unit(principal))
+    is_emergency = orders.c.danger | (orders.c.urgency == inline(Urgency.URGENT))
+    return is_emergency | ~approvers.exists() | sa.literal(principal.account, sa.Uuid).in_(approvers)
 
 
 def _select_to_decide(principal: Principal) -> sa.Subquery:
@@ -125,7 +153,9 @@ def _select_late(principal: Principal) -> Iterator[Query]:
 
 
 TODOS = (
-    SelectedTodos((TodoKind.ORDER,), (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE), _select_own),
+    SelectedTodos(
+        (TodoKind.REVIEW, TodoKind.ORDER), (Role.DEPARTMENT, Role.CLERK, Role.COMMITTEE), _select_own
+    ),
     SelectedTodos((TodoKind.APPROVAL,), (Role.DISPATCHER, Role.INSPECTOR), _select_requests),
     SelectedTodos((TodoKind.UNATTENDED,), (Role.DISPATCHER, Role.INSPECTOR), _select_unattended),
     SelectedTodos(

@@ -11,19 +11,23 @@ from services.dispatch.work_order.work_order import WorkOrder
 from services.vacancies import vacancies
 
 
+def lacks_account(unit: Expression) -> Condition:
+    """Return the condition that no account handles the orders of a department or a community."""
+    return has_key(sa.select(vacancies.c.units).scalar_subquery(), unit).is_(True)
+
+
 def is_unattended(code: Expression, community: Expression) -> Condition:
     """Return the condition that a department has neither an account nor software for an order at a place.
 
     Every department that comes with the product has a queue, so software counts once it has taken a step.
     """
     unit = sa.case((code == inline(COMMUNITY_WORK), community), else_=code)
-    lacks_account = has_key(sa.select(vacancies.c.units).scalar_subquery(), unit)
     steps = work_order_timeline.alias("by_software")
     has_answered = sa.exists().where(steps.c.by == department.c.code, BY_SOFTWARE)
     with_software = sa.select(department.c.code).where(
         ~department.c.browser_only, ~department.c.removed, has_answered
     )
-    return sa.and_(lacks_account.is_(True), code.not_in(with_software))
+    return sa.and_(lacks_account(unit), code.not_in(with_software))
 
 
 def has_unattended_lead(order: WorkOrder, uow: UnitOfWork) -> bool:

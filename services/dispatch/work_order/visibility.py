@@ -6,22 +6,38 @@ import msgspec
 
 from chassis.principal import Principal
 from contracts.dispatch.commands import ContactRecord, HandInResult
-from contracts.dispatch.views import EndingView, OrderEntry, OrderView, PartView, RequestView
+from contracts.dispatch.views import (
+    DraftView,
+    EndingView,
+    OrderEntry,
+    OrderView,
+    PartView,
+    PassingView,
+    RequestView,
+)
 from contracts.procedures import CENTRE, Procedure
 from contracts.readers import AS_HANDLER, AS_REPORTER, Readers, get_readers
 from contracts.vocabulary import Role
 from services.dispatch.responsibility.matrix import SANDBOX
 from services.dispatch.work_order.decision import get_due_time, is_open_to
 from services.dispatch.work_order.lifecycle import Step
-from services.dispatch.work_order.party import Party
+from services.dispatch.work_order.party import Draft, Party, Passing
 from services.dispatch.work_order.reads import OrderDetails
-from services.dispatch.work_order.work_order import WorkOrder, find_own_party
+from services.dispatch.work_order.work_order import (
+    WorkOrder,
+    find_answering_party,
+    find_own_party,
+    find_readable_draft,
+    is_passed_to,
+)
 from services.visibility import SEES_COMMUNITY, SEES_DISTRICT, AccessScope, get_visibility
 
 # Who reads an entry of a history. All other steps are requests and decisions, which stay within the order.
 _RESULTS: dict[str, Readers] = dict.fromkeys(
     (Step.COMPLETE, Step.COMPLETE_PART), get_readers(HandInResult, "text")
 )
+# These stay inside a unit and the community that they name.
+_INTERNAL = (Step.PASS_DOWN, Step.SUBMIT_DRAFT, Step.SEND_DRAFT_BACK, Step.APPROVE_DRAFT)
 # Which of an entry's readers get a detail. One that is not listed, such as `account`, is for the centre.
 _DETAILS = {
     **dict.fromkeys(("text", "contact_channel", "contact_at"), Readers.REPORTER),
@@ -35,7 +51,9 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
     order = found.order
     if order.sandbox:
         return principal.has(Role.DISPATCHER) or find_own_party(principal, order) == SANDBOX
-    return find_own_party(principal, order) is not None or get_visibility(principal).sees(_build_scope(found))
+    return find_answering_party(principal, order) is not None or get_visibility(principal).sees(
+        _build_scope(found)
+    )
 
 
 def may_follow(principal: Principal, found: OrderDetails) -> bool:
@@ -53,7 +71,7 @@ def may_read(principal: Principal, found: OrderDetails) -> bool:
     readers = CENTRE | {Role.HOTLINE} if access.keeps_result_at_centre(order.urgency) else access.rules.reads
     # Only intake knows which calls the hotline took, so the gateway asks it first.
     reads = get_visibility(principal).narrow_to(readers).sees(_build_scope(found, is_call=True))
-    return reads or find_own_party(principal, order) is not None or _oversees(principal, found)
+    return reads or find_answering_party(principal, order) is not None or _oversees(principal, found)
 
 
 def _build_scope(found: OrderDetails, *, is_call: bool = False) -> AccessScope:
@@ -91,9 +109,16 @@ def build_view(principal: Principal, found: OrderDetails) -> OrderView:
     steers = own is not None or (reads and principal.has(*SEES_DISTRICT))
     party = order.party(own or order.lead) or order.parties[0]
     parts = [each for each in order.parties if sees_party(principal, order, each.department)]
+    due_at, passing = get_due_time(order, party.department), order.passing
+    is_passed = own is None and is_passed_to(principal, order)
+    draft = find_readable_draft(principal, order) if order.ended_at is None else None
     return msgspec.structs.replace(
         _build_common_view(found),
-        due_at=get_due_time(order, party.department),
+        due_at=passing.answer_by if passing and is_passed and due_at else due_at,
+        passing=_build_passing_view(passing, found)
+        if passing and (is_passed or own == order.lead)
+        else msgspec.UNSET,
+        draft=_build_draft_view(draft, found) if draft else msgspec.UNSET,
         city_due_at=(steers and order.ended_at is None and order.city_due_at) or msgspec.UNSET,
         provisional=party.term.provisional,
         card=party.term.card,
@@ -123,6 +148,13 @@ def filter_history(
     entries, shown = list(entries), []
     readers = _RESULTS | ({Step.ASK_EXTENSION: Readers.REPORTER} if _is_put_off(order, entries) else {})
     for entry in entries:
+        if entry.step in _INTERNAL:
+            is_named = is_passed_to(principal, order) and principal.works_for(
+                entry.detail.get("community", "")
+            )
+            if entry.department == own or is_named:
+                shown.append(entry)
+            continue
         circles = AS_HANDLER if is_staff else AS_REPORTER
         if is_inside or entry.department == own:
             circles = AS_HANDLER | {Readers.ORDER}
@@ -194,6 +226,22 @@ def _build_part_view(order: WorkOrder, party: Party, found: OrderDetails, *, ste
         urged_at=party.urged_at if steers and is_open_to(order, party.department) else None,
         progress=party.progress if steers else None,
         progress_at=party.progress_at if steers else None,
+    )
+
+
+def _build_passing_view(passing: Passing, found: OrderDetails) -> PassingView:
+    return PassingView(**msgspec.structs.asdict(passing), is_vacant=found.is_passed_to_nobody)
+
+
+def _build_draft_view(draft: Draft, found: OrderDetails) -> DraftView:
+    result = found.papers.parts[draft.result_id]
+    return DraftView(
+        **msgspec.structs.asdict(draft),
+        text=result.text,
+        evidence=result.evidence,
+        contact_channel=result.contact.channel,
+        contact_at=result.contact.at,
+        contact_note=result.contact.note,
     )
 
 

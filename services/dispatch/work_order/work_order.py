@@ -13,7 +13,7 @@ from contracts.procedures import PETITION_EXTENSION_DAYS, Procedure, Restriction
 from contracts.vocabulary import DeadlineReason, Kind, Urgency
 from services.dispatch.work_order.errors import UnknownOrder
 from services.dispatch.work_order.lifecycle import State
-from services.dispatch.work_order.party import Ending, FormerLead, Party, Request, Waiting
+from services.dispatch.work_order.party import Draft, Ending, FormerLead, Party, Passing, Request, Waiting
 from services.visibility import adjust_roles
 
 
@@ -86,6 +86,16 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
         return self.departments[1:]
 
     @property
+    def passing(self) -> Passing | None:
+        """转派: who works for the leading street. A community loses a case that turns private."""
+        return None if self.restriction.is_private else self.parties[0].passing
+
+    @property
+    def is_emergency(self) -> bool:
+        """Whether the work is a rescue, or otherwise too urgent to wait for anybody's approval."""
+        return self.danger or self.urgency is Urgency.URGENT
+
+    @property
     def whole(self) -> Limit:
         """The case's full original time limit, parsed from `limit`."""
         return Limit.parse(self.limit)
@@ -120,6 +130,13 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
     def party(self, department: str) -> Party | None:
         """Return a department's part in this order, or None."""
         return next((party for party in self.parties if party.department == department), None)
+
+    def change_party(self, department: str, **changes: object) -> tuple[Party, ...]:
+        """Return the parties, with changes to that of a department."""
+        return tuple(
+            msgspec.structs.replace(party, **changes) if party.department == department else party
+            for party in self.parties
+        )
 
     def receipt(self) -> OrderReceipt:
         """Return the receipt that answers a command on this order."""
@@ -186,6 +203,24 @@ def find_own_party(principal: Principal, order: WorkOrder) -> str | None:
     if had_it_before or access.excludes(principal.roles, code):
         return None
     return code if code in order.departments else None
+
+
+def is_passed_to(principal: Principal, order: WorkOrder) -> bool:
+    """Return whether the caller's community does the work on an order for the leading street."""
+    return order.passing is not None and principal.works_for(order.passing.community)
+
+
+def find_answering_party(principal: Principal, order: WorkOrder) -> str | None:
+    """Return the party for which the caller writes a result: her own, or the street that she works for."""
+    return find_own_party(principal, order) or (order.lead if is_passed_to(principal, order) else None)
+
+
+def find_readable_draft(principal: Principal, order: WorkOrder) -> Draft | None:
+    """Return the draft of an open part to the staff of its unit, and to the community that wrote it."""
+    party = order.party(find_answering_party(principal, order) or "")
+    if party is None or party.draft is None or not party.is_open or principal.account is None:
+        return None
+    return party.draft if find_own_party(principal, order) or party.draft.community else None
 
 
 def limit_roles_for_order(order: WorkOrder, principal: Principal) -> Principal:

@@ -12,6 +12,8 @@ from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.dispatch.events import (
     SupervisionChanged,
     WorkOrderAssigned,
+    WorkOrderDrafted,
+    WorkOrderDraftSentBack,
     WorkOrderEvent,
 )
 from contracts.intake.events import CaseClosed, CaseDangerEscalated, CaseEvent, CaseHandedOver
@@ -113,7 +115,7 @@ def _list_recipients(rule: Rule, event: NotifiedEvent, people: People, followers
         submitter = event.submitter_id if isinstance(event, CaseEvent) else followers.submitter
         return {each for each in (reporter, submitter) if each}
     if to is To.COLLEAGUE:
-        return {event.to} if isinstance(event, CaseHandedOver | WorkOrderAssigned) and event.to else set()
+        return _list_colleagues(event)
     if to is To.SUPERVISOR:
         return _list_supervisors(event, people)
     if to is To.SUPPORTERS:
@@ -123,6 +125,15 @@ def _list_recipients(rule: Rule, event: NotifiedEvent, people: People, followers
         # Those on the list may have left their posts since.
         return found.intersection(event.to) or set(people(Relation(Role.INSPECTOR)))
     return found
+
+
+def _list_colleagues(event: NotifiedEvent) -> set[UUID]:
+    """Return the colleagues whom an event names."""
+    if isinstance(event, WorkOrderDrafted):
+        return set(event.approvers)
+    if isinstance(event, CaseHandedOver | WorkOrderAssigned | WorkOrderDraftSentBack) and event.to:
+        return {event.to}
+    return set()
 
 
 def _list_supervisors(event: NotifiedEvent, people: People) -> set[UUID]:

@@ -35,7 +35,12 @@ WITH_CO_HANDLERS = (
     intake.CaseUrged,
     intake.CaseCityReminded,
 )
-PARTIES = (dispatch.WorkOrderCardShown, dispatch.WorkOrderPartExcused, dispatch.WorkOrderAssigned)
+PARTIES = (
+    dispatch.WorkOrderCardShown,
+    dispatch.WorkOrderPartExcused,
+    dispatch.WorkOrderAssigned,
+    dispatch.WorkOrderDrafted,
+)
 
 
 class To(StrEnum):
@@ -51,9 +56,11 @@ class To(StrEnum):
     LEAD = "lead"  # the officers of the lead department 主办
     CO_HANDLERS = "co_handlers"  # the officers of the co-handling departments 协办
     PARTY = "party"  # the officers of the department that a warning card or a part of the order concerns
+    PASSED_TO = "passed_to"  # the staff of the community that works for the leading street
+    TAKEN_FROM = "taken_from"  # those of the community that did so before
     RETURNED_BY = "returned_by"  # the officers of the department that returned the previous order
     WAITED_FOR = "waited_for"  # those who have to act next
-    COLLEAGUE = "colleague"  # whom a case is handed over or an order is assigned to
+    COLLEAGUE = "colleague"  # whom a case, an order or a draft is given to
     SUPERVISOR = "supervisor"  # who has put the case under supervision
     ON_DUTY = "on_duty"  # a level of the duty list
     SUPPORTERS = "supporters"  # 附议人: those who joined it, or whose own reports were merged into it
@@ -305,6 +312,22 @@ def _is_released(event: NotifiedEvent) -> bool:
     return isinstance(event, dispatch.WorkOrderAssigned) and event.released is True
 
 
+def _has_no_approvers(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderDrafted) and not event.approvers
+
+
+def _is_for_community(event: NotifiedEvent) -> bool:
+    return isinstance(event, dispatch.WorkOrderDraftSentBack) and event.to is None
+
+
+def _is_leads_red_card(event: NotifiedEvent) -> bool:
+    return (
+        isinstance(event, dispatch.WorkOrderCardShown)
+        and event.party == event.department
+        and _is_red_card(event)
+    )
+
+
 def _build_absence_rules(news: intake.AbsenceNews, template: Template) -> tuple[Rule, ...]:
     """Return the rules for one kind of news about a person: intake says who may be told."""
 
@@ -528,8 +551,14 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.DISPATCHER, Template.DANGER, _is_danger),
         Rule(To.DISPATCHER, Template.ORDER_NOT_SIGNED),
     ),
-    dispatch.WorkOrderReturned: (Rule(To.DISPATCHER, Template.ORDER_RETURNED, _needs_redirect),),
-    dispatch.WorkOrderRecalled: (Rule(To.LEAD, Template.ORDER_RECALLED, _stops_work),),
+    dispatch.WorkOrderReturned: (
+        Rule(To.DISPATCHER, Template.ORDER_RETURNED, _needs_redirect),
+        Rule(To.PASSED_TO, Template.ORDER_TAKEN_BACK),
+    ),
+    dispatch.WorkOrderRecalled: (
+        Rule(To.LEAD, Template.ORDER_RECALLED, _stops_work),
+        Rule(To.PASSED_TO, Template.ORDER_TAKEN_BACK),
+    ),
     dispatch.WorkOrderExtensionAsked: (Rule(To.DISPATCHER, Template.EXTENSION_ASKED),),
     dispatch.WorkOrderExtended: (
         Rule(To.LEAD, Template.ORDER_EXTENDED),
@@ -574,7 +603,20 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
         Rule(To.COLLEAGUE, Template.ORDER_ASSIGNED),
         Rule(To.PARTY, Template.ORDER_RELEASED, _is_released),
     ),
+    dispatch.WorkOrderPassedDown: (
+        Rule(To.PASSED_TO, Template.ORDER_PASSED_DOWN),
+        Rule(To.TAKEN_FROM, Template.ORDER_TAKEN_BACK),
+    ),
+    dispatch.WorkOrderDrafted: (
+        Rule(To.COLLEAGUE, Template.DRAFT_WAITING),
+        Rule(To.PARTY, Template.DRAFT_WAITING, _has_no_approvers),
+    ),
+    dispatch.WorkOrderDraftSentBack: (
+        Rule(To.COLLEAGUE, Template.DRAFT_SENT_BACK),
+        Rule(To.PASSED_TO, Template.DRAFT_SENT_BACK, _is_for_community),
+    ),
     dispatch.WorkOrderCardShown: (
+        Rule(To.PASSED_TO, Template.ORDER_OVERDUE, _is_leads_red_card),
         Rule(To.PARTY, Template.ORDER_DUE_SOON, _is_yellow_card),
         Rule(To.PARTY, Template.ORDER_OVERDUE, _is_red_card),
         Rule(To.DISPATCHER, Template.ORDER_OVERDUE_ELSEWHERE, _is_red_card),
@@ -610,6 +652,9 @@ def list_relations(to: To, event: NotifiedEvent) -> tuple[Relation, ...]:
             staff = (Role.CLERK, Role.COMMITTEE) if COMMUNITY_WORK in codes else ()
             officers = (Relation(Role.DEPARTMENT, code) for code in codes)
             return (*officers, *(Relation(role, event.community) for role in staff))
+        case To.PASSED_TO | To.TAKEN_FROM:
+            community = getattr(event, to, None)
+            return tuple(Relation(role, community) for role in (Role.CLERK, Role.COMMITTEE) if community)
         case _:
             return ()
 

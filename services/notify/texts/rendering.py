@@ -16,7 +16,16 @@ from services.notify.texts.votes import VOTE_TEXTS, VoteTemplate
 _FOR_SUPPORTERS = frozenset(each for each in Template if each.startswith("case.supported_"))
 # Their readers may not know the exact place of a case.
 _WITHOUT_BUILDING = frozenset(
-    {Template.TO_ARCHIVE, Template.HANDED_OVER, Template.ORDER_ASSIGNED, *_FOR_SUPPORTERS}
+    {
+        Template.TO_ARCHIVE,
+        Template.HANDED_OVER,
+        Template.ORDER_ASSIGNED,
+        Template.ORDER_PASSED_DOWN,
+        Template.ORDER_TAKEN_BACK,
+        Template.DRAFT_WAITING,
+        Template.DRAFT_SENT_BACK,
+        *_FOR_SUPPORTERS,
+    }
 )
 _FOR_RESIDENTS = frozenset(
     {

@@ -49,6 +49,10 @@ class Template(StrEnum):
     MEDIATOR_LEFT = "case.mediator_left"
     SUPERVISOR_LEFT = "case.supervisor_left"
     ORDER_RELEASED = "order.released"
+    ORDER_PASSED_DOWN = "order.passed_down"
+    ORDER_TAKEN_BACK = "order.taken_back"
+    DRAFT_WAITING = "order.draft_waiting"
+    DRAFT_SENT_BACK = "order.draft_sent_back"
     ESCALATED = "case.escalated"
     TO_CONFERENCE = "case.to_conference"
     CLOSED = "case.closed"
@@ -280,6 +284,21 @@ CATALOGUE: dict[Template, Text] = {
     Template.SUPERVISOR_LEFT: Text(
         "The supervisor of case {subject} has left. Please renew the supervision, or end it.",
         "案件{subject}的督办人已离任，请重新督办或解除督办。",
+    ),
+    Template.ORDER_PASSED_DOWN: Text(
+        "Your street office has passed case {subject} down to you. Please handle it and answer.",
+        "街道（乡镇）已把案件{subject}转派给本村（社区），请办理并答复。",
+    ),
+    Template.ORDER_TAKEN_BACK: Text(
+        "The order of case {subject} was taken back. You need not answer it.",
+        "案件{subject}的工单已收回，本村（社区）不必再办理。",
+    ),
+    Template.DRAFT_WAITING: Text(
+        "The answer to case {subject} waits for your review.", "案件{subject}的答复已提交，请审核。"
+    ),
+    Template.DRAFT_SENT_BACK: Text(
+        "Your answer to case {subject} was sent back. Please read why, and answer again.",
+        "案件{subject}的答复被退回，请查看原因后重新答复。",
     ),
     Template.ORDER_RELEASED: Text(
         "The colleague who had the order of case {subject} has left. Please assign it again.",

@@ -246,6 +246,9 @@ DISPATCH: tuple[Payload, ...] = (
         change=dispatch.SupervisionChange.GIVEN,
         supervisor=an_id(72),
     ),
+    dispatch.WorkOrderPassedDown(**_ORDER, passed_to="c12", taken_from="c13"),
+    dispatch.WorkOrderDrafted(**_ORDER, party="CGJ", approvers=(an_id(72),)),
+    dispatch.WorkOrderDraftSentBack(**_ORDER, to=an_id(72)),
     dispatch.WorkOrderAssigned(**_ORDER, party="CGJ", to=an_id(72)),
     dispatch.WorkOrderCardShown(**_ORDER, party="CGJ", card=Card.RED, due_at=LATER),
     dispatch.WorkOrderCompleted(

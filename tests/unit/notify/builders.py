@@ -119,6 +119,7 @@ _MORE: dict[type[Any], dict[str, Any]] = {
         "supervisor": DISPATCHER,
         "co_handlers": ("GDS",),
     },
+    dispatch.WorkOrderDrafted: {"party": "CGJ"},
     dispatch.WorkOrderAssigned: {"party": "CGJ"},
     dispatch.WorkOrderCardShown: {"party": "GDS", "card": Card.YELLOW, "due_at": AT},
 }

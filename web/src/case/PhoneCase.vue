@@ -7,6 +7,7 @@ import { hasRole } from '../session/session'
 import { mayRing } from './absence/absences'
 import Facts from './Facts.vue'
 import PhoneHeader from './PhoneHeader.vue'
+import { isPassedToUser } from './steering/marks'
 import { redirectNumbers } from './timeline'
 import Timeline from './Timeline.vue'
 import Alerts from './view/Alerts.vue'
@@ -61,7 +62,7 @@ const otherOrders = computed(() =>
     <PhoneHeader :view="view" :subject="subject" :state="stateLabel" />
     <Alerts />
     <Standing />
-    <CrewNotes v-if="order" :order="order" />
+    <CrewNotes v-if="order && !isPassedToUser(order)" :order="order" />
     <OrderParts v-if="order" :order="order" :names="names" />
     <ReporterForm v-if="view?.mine" :case="view" :lines="timelineLines" />
 
@@ -90,7 +91,7 @@ const otherOrders = computed(() =>
       v-if="view && !order && (hasRole('resident') || isResponder)"
       :place="view.confidential ? '' : (view.grid ?? '')"
     />
-    <AssignmentAndNotes v-if="order" :order="order" class="card" />
+    <AssignmentAndNotes v-if="order && !isPassedToUser(order)" :order="order" class="card" />
     <Orders
       v-if="otherOrders.length"
       :orders="otherOrders"

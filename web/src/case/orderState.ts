@@ -3,5 +3,7 @@ import { words } from '../words/words'
 import { t } from './steering/words'
 
 /** Return the name of an order's state. An order that has joined its lead's own incident is no reason to stop. */
-export const orderStateName = ({ state, ending }: Pick<OrderView, 'state' | 'ending'>): string =>
-  ending?.continues_under ? t.continues : (words.orderStates[state] ?? '')
+export const orderStateName = ({ state, ending, draft }: Pick<OrderView, 'state' | 'ending' | 'draft'>): string => {
+  if (draft && state === 'signed') return draft.reason ? t.sentBack : t.inReview
+  return ending?.continues_under ? t.continues : (words.orderStates[state] ?? '')
+}

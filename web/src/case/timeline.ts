@@ -35,6 +35,9 @@ const QUOTED_DETAILS = ['question', 'answer', 'facts', 'text', 'reason', 'legal_
 const formatMoment = (names: Names, at: string): string => names.moment?.(at) ?? formatDateTime(at)
 const choiceLabel = (field: string, value: string): string => valueWords.values[field]?.[value] ?? value
 
+export const describeContact = (channel: string, when: string): string =>
+  channel === 'no_answer' ? t.facts.notReached(when) : t.facts.contacted(choiceLabel('contact', channel), when)
+
 /** Formatters for the other details, in display order. Unlisted details are not shown. */
 const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Names) => string> = {
   automatic: () => t.facts.automatic,
@@ -59,10 +62,7 @@ const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Na
   channel: (code, { who }) => (t.channels[code] === who ? '' : (t.channels[code] ?? code)),
   guest: by => (by === 'phone' ? t.facts.guest : t.facts.guestWithoutPhone),
   window_code: () => t.facts.windowCode,
-  contact_channel: (code, { detail }, names) =>
-    code === 'no_answer'
-      ? t.facts.notReached(formatMoment(names, detail.contact_at!))
-      : t.facts.contacted(choiceLabel('contact', code), formatMoment(names, detail.contact_at!)),
+  contact_channel: (code, { detail }, names) => describeContact(code, formatMoment(names, detail.contact_at!)),
   in_danger: value => (value === 'true' ? t.facts.inDanger : t.facts.notInDanger),
   after_min: minutes => t.facts.unsignedFor(minutes),
   accused_role: role => t.roles[role] ?? role,
@@ -151,7 +151,8 @@ function orderEvents(order: OrderView, names: Names): RawEvent[] {
   const history = order.history?.filter(({ detail }) => !detail.to) ?? []
   const events = history.map(({ detail: { cause = '', ...detail }, ...entry }) => ({
     ...entry,
-    step: TIMELINE_STEP_NAMES[entry.step] ?? entry.step,
+    step:
+      entry.step === 'pass_down' && !detail.community ? 'take_back' : (TIMELINE_STEP_NAMES[entry.step] ?? entry.step),
     detail: { ...detail, suspension: cause } as Detail,
   }))
   if (ending) {
@@ -161,6 +162,9 @@ function orderEvents(order: OrderView, names: Names): RawEvent[] {
   }
   return events.map(({ at, step, ...entry }, index) => {
     const by = orderStepActor(step, entry.department, at, names)
+    const { community } = entry.detail
+    if (community && step === 'submit_draft') by.who = names.place(community, at)
+    else if (community) by.detail = { grid: community }
     const detail = { ...entry.detail, ...by.detail, order_id: order.order_id }
     const who = formatRoleAndName(t.roles[entry.detail.role ?? ''] ?? by.who, entry.detail.name)
     return { key: `${order.order_id} ${index}`, at, step, isUnused: false, who, detail }

@@ -17,7 +17,7 @@ import { hasDesk } from '../router/router'
 import { hasRole } from '../session/session'
 import { IS_DISPUTED } from './disputed'
 import LeadChange from './LeadChange.vue'
-import { stepLabel } from './offered'
+import { isCompletion, stepLabel } from './offered'
 import { usePrivacyWarning } from './privacyWarning'
 import {
   buildPath,
@@ -58,9 +58,13 @@ const maySpeak = ['add_text', 'answer_question'].includes(props.step) && hasRole
 const isDisputed = inject(IS_DISPUTED, ref(false))
 const own = computed(() => stepWordsOf(props.view))
 const title = computed(() => stepLabel(props.view, props.step))
-const outcome = computed(() =>
-  departmentsStay ? t.departmentsStay : (own.value?.outcomes[props.step] ?? t.outcomes[props.step]),
-)
+/** The answer that this one replaces. */
+const draft = isCompletion(props.step) ? props.view.draft : undefined
+const outcome = computed(() => {
+  if (props.view.needs_approval && isCompletion(props.step)) return t.awaitsApproval
+  return departmentsStay ? t.departmentsStay : (own.value?.outcomes[props.step] ?? t.outcomes[props.step])
+})
+const given: StepValues = { ...(draft && { text: draft.text }), ...props.view.given }
 /** In a procedure with its own words, a rating is about the service, so nobody is asked whether it is solved. */
 const ratesService = !!own.value && ['record_satisfied', 'correct_rating'].includes(props.step)
 const fixed = {
@@ -107,9 +111,7 @@ const requiredFields = computed(() => requiredGroups(schema, needs.value).map(([
 
 const form = useForm<StepValues, string>({
   draft: stepDraftName(props.step, props.view),
-  initial: Object.fromEntries(
-    valueFields.map(field => [field.name, props.view.given?.[field.name] ?? defaultValue(field)]),
-  ),
+  initial: Object.fromEntries(valueFields.map(field => [field.name, given[field.name] ?? defaultValue(field)])),
   files: maySpeak ? [...fileFields, 'sounds'] : fileFields,
 })
 const { values, files } = form
@@ -190,6 +192,7 @@ async function submit() {
     <template v-if="!isFixed">
       <h3>{{ title }}</h3>
       <p v-if="outcome" class="soft">{{ outcome }}</p>
+      <p v-if="draft?.evidence.length" class="soft">{{ t.keepsFiles }}</p>
     </template>
     <p v-if="isOffline && !form.error" role="status">
       <strong>{{ formWords.needsNetwork }}</strong>

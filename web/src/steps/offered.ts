@@ -24,7 +24,10 @@ export const RARE_STEPS = [
 export const offeredSteps = ({ actions = [] }: StepSubject): string[] =>
   actions.map(({ step }) => step).filter(step => findFormSchema(step) && !PICTURE_STEPS.includes(step))
 
+export const isCompletion = (step: string): boolean => ['complete', 'complete_part'].includes(step)
+
 export const stepLabel = (view: StepSubject, step: string): string | undefined => {
   if (step === 'change_handling') return turnsWritten(view) ? t.toWritten : t.toOnSite
+  if (view.needs_approval && isCompletion(step)) return view.draft ? t.submitAgain : t.submitDraft
   return stepWordsOf(view)?.actions[step] ?? t.steps[step]
 }

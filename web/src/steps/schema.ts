@@ -69,7 +69,7 @@ type ViewFields = Pick<
   | 'restriction'
   | 'written'
 > &
-  Pick<OrderView, 'order_id' | 'department' | 'parts' | 'cycle'> &
+  Pick<OrderView, 'order_id' | 'department' | 'parts' | 'cycle' | 'draft' | 'needs_approval'> &
   Pick<AgendaItem, 'meeting_id' | 'item_id'> &
   Pick<Evidence, 'media_id'> &
   ExtraViewFields & {

@@ -1,4 +1,4 @@
-"""Takes orders back in the centre's name, and passes those of local bodies to their supervising bureau."""
+"""Takes orders back in the centre's name, and passes those of property companies to their bureau."""
 
 from chassis.data.unit_of_work import UnitOfWork
 from contracts.states import OPEN_ORDER_STATES
@@ -15,6 +15,7 @@ from services.dispatch.work_order.work_order import WorkOrder
 LATE = "承办单位超期未办结，自动转主管部门。 Not done in time; passed to the supervising bureau."
 RETURNED = "承办单位已退回，自动转主管部门。 Returned; passed to the supervising bureau."
 _FOR_THE_BUREAU = "此事改由主管部门办理。 The supervising bureau takes this over."
+_FOR_THE_CENTRE = "此事由区指导中心另行安排。 The guidance centre will decide who handles this."
 
 
 def resume_if_suspended(order: WorkOrder, uow: UnitOfWork) -> WorkOrder:
@@ -52,9 +53,13 @@ def pass_to_supervisor(order: WorkOrder, reason: str, uow: UnitOfWork) -> WorkOr
 
 
 def pass_on_if_sensitive(order: WorkOrder, uow: UnitOfWork) -> None:
-    """Redirect an open order to the supervising bureau if its case is now confidential or a danger.
+    """Take an open order from a local body if its case is now confidential or a danger.
 
-    This affects only orders that are led by a property company or a street office.
+    A property company's order goes to its supervising bureau. A street's goes to the centre if it is
+    confidential; a street goes on with a danger.
     """
-    if order.state in OPEN_ORDER_STATES and (order.danger or order.restriction.confidential):
-        pass_to_supervisor(order, _FOR_THE_BUREAU, uow)
+    if order.state not in OPEN_ORDER_STATES or not (order.danger or order.restriction.confidential):
+        return
+    if uow.store(Departments).is_street(order.lead) and not order.danger:
+        recall_if_open(order, _FOR_THE_CENTRE, uow)
+    pass_to_supervisor(order, _FOR_THE_BUREAU, uow)

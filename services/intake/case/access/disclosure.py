@@ -117,8 +117,9 @@ def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
 
 def find_department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     """Return how much of a case a department may see; None unless it handles the case."""
-    department = principal.department_at(case.place.community)
-    if department is None or not case.work.handled_by(department):
+    is_passed = _is_passed_to(principal, case)
+    department = COMMUNITY_WORK if is_passed else principal.department_at(case.place.community)
+    if department is None or not (is_passed or case.work.handled_by(department)):
         return None
     # A community that already has a complaint has to finish it.
     restriction, held, is_local = case.restriction, case.privacy.held, department == COMMUNITY_WORK
@@ -248,6 +249,15 @@ def _hide_held_text(case: Case) -> Case:
             for each in case.report.additions
         ),
         documents=tuple(each for each in case.documents if each.media_id not in held.files),
+    )
+
+
+def _is_passed_to(principal: Principal, case: Case) -> bool:
+    """Return whether the caller's community does the work on the current order, which must not be private."""
+    passed = case.interests.passed_order
+    is_current = passed is not None and passed.order_id == case.work.order_id
+    return bool(
+        passed and is_current and principal.works_for(passed.community) and not case.restriction.is_private
     )
 
 

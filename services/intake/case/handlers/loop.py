@@ -10,6 +10,7 @@ from typing import Any
 from uuid import UUID
 
 import msgspec
+from msgspec.structs import replace
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
@@ -17,6 +18,7 @@ from chassis.processing.commands import command
 from chassis.processing.events import on
 from chassis.refusal import Conflict
 from contracts.categories import Purpose
+from contracts.dispatch.events import WorkOrderPassedDown
 from contracts.governance.events import ResolutionAdopted, ResolutionCertified, ResolutionDeclined
 from contracts.intake.commands import cases as commands
 from contracts.intake.views.cases import CaseReceipt
@@ -35,6 +37,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.errors import UnknownPlaceError
 from services.intake.case.model.seal import SALT_BYTES
 from services.intake.case.model.states import State
+from services.intake.case.model.values import PassedOrder
 from services.intake.case.steps import (
     archiving,
     corrections,
@@ -273,6 +276,14 @@ def archive(command: commands.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:
     return save(outcome, uow)
 
 
+def note_passing(event: WorkOrderPassedDown, uow: UnitOfWork) -> None:
+    """转派: remember which community may read a case for its street. This is no step of the case."""
+    case = load_for_event(uow, event.case_id)
+    passed = PassedOrder(event.order_id, event.passed_to) if event.passed_to else None
+    interests = replace(case.interests, passed_order=passed)
+    uow.store(CaseStore).put(case.case_id, case.with_changes(interests=interests))
+
+
 def create_from_resolution(fact: ResolutionCertified, uow: UnitOfWork) -> None:
     """Create a case from a meeting's resolution. Raises: UnknownPlaceError, which parks the event."""
     case = uow.store(CaseStore).get(fact.case_id)
@@ -404,6 +415,7 @@ EVENTS = (
         on(fact, _make_event_handler(external_events.apply_order_event), loads=(OF_CASE, _PHOTOS))
         for fact in external_events.ORDER_STEPS
     ),
+    on(WorkOrderPassedDown, note_passing, loads=(OF_CASE,)),
     on(ResolutionAdopted, _make_event_handler(external_events.apply_resolution), loads=(OF_CASE,)),
     on(ResolutionDeclined, _make_event_handler(external_events.close_by_conference), loads=(OF_CASE,)),
     on(ResolutionCertified, create_from_resolution, loads=_NEW),

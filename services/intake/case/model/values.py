@@ -67,6 +67,13 @@ class Accusation(msgspec.Struct, frozen=True, kw_only=True):
     declared: bool = False
 
 
+class PassedOrder(msgspec.Struct, frozen=True):
+    """转派: an order of a street, and the community that does the work on it."""
+
+    order_id: UUID
+    community: str
+
+
 class Interests(msgspec.Struct, frozen=True, kw_only=True):
     """Who has an interest in a case.
 
@@ -79,6 +86,7 @@ class Interests(msgspec.Struct, frozen=True, kw_only=True):
     worker_roles: tuple[Role, ...] = ()
     reporter_roles: tuple[Role, ...] = ()
     vacant_roles: tuple[Role, ...] = ()
+    passed_order: PassedOrder | None = None
 
 
 class Absence(msgspec.Struct, frozen=True, kw_only=True):

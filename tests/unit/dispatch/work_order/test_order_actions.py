@@ -46,8 +46,15 @@ from tests.unit.dispatch.builders import (
 
 DISPATCHER = somebody("dispatcher", "dispatcher")
 EVERYBODY = (officer(LEAD), officer(CO_HANDLER), officer(STRANGER), DISPATCHER, somebody("clerk", "clerk"))
-# These orders' leads can answer for themselves.
-ASKED_FOR = {row.step for row in TABLE if row.kind is Trigger.COMMAND} - {Step.ANSWER_FOR_UNIT}
+# These orders' leads can answer for themselves, are no streets, and have no approvers.
+_ELSEWHERE = {
+    Step.ANSWER_FOR_UNIT,
+    Step.PASS_DOWN,
+    Step.SUBMIT_DRAFT,
+    Step.APPROVE_DRAFT,
+    Step.SEND_DRAFT_BACK,
+}
+ASKED_FOR = {row.step for row in TABLE if row.kind is Trigger.COMMAND} - _ELSEWHERE
 NOTHING: dict[str, Any] = dict.fromkeys(("result_text", "asked_text", "ending_text", "legal_basis"))
 Move = Callable[[WorkOrder, CaseRecord], object]
 

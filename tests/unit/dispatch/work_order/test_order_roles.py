@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
+from uuid import UUID
 
 import msgspec
 import pytest
@@ -11,11 +12,14 @@ from chassis.data.working_years import WorkingYears
 from chassis.lifecycle import Trigger
 from chassis.principal import Principal
 from contracts.dispatch import commands as asks
+from contracts.dispatch import drafts
 from contracts.intake.events import CaseCategoryCorrected, CaseHandlingChanged
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import handlers, offering, requests, routes
 from services.dispatch.work_order.corrections import handlers as corrections
+from services.dispatch.work_order.drafts import handlers as draft_handlers
+from services.dispatch.work_order.drafts.approvers import ChosenApprovers
 from services.dispatch.work_order.lifecycle import ORDER, TABLE, State, Step
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
@@ -60,6 +64,10 @@ COMMANDS: dict[Step, tuple[type[Any], dict[str, Any]]] = {
     Step.ASK_SUSPENSION: (asks.AskSuspension, {"reason": SuspensionReason.SEASON, "review_on": REVIEW_ON}),
     Step.COMPLETE_PART: (asks.CompletePart, RESULT),
     Step.COMPLETE: (asks.CompleteOrder, RESULT),
+    Step.PASS_DOWN: (drafts.PassDownOrder, {}),
+    Step.SUBMIT_DRAFT: (asks.CompleteOrder, RESULT),
+    Step.APPROVE_DRAFT: (drafts.ApproveDraft, {"result_id": an_id("result")}),
+    Step.SEND_DRAFT_BACK: (drafts.SendDraftBack, {"result_id": an_id("result"), "reason": REASON}),
     Step.REDIRECT: (asks.RedirectOrder, {"department": "ZJJ"}),
     Step.RECALL: (asks.RecallOrder, {"reason": REASON}),
     Step.GRANT_EXTENSION: (asks.GrantExtension, {}),
@@ -80,6 +88,10 @@ OF_DEPARTMENTS = (
     Step.ASK_SUSPENSION,
     Step.COMPLETE_PART,
     Step.COMPLETE,
+    Step.PASS_DOWN,
+    Step.SUBMIT_DRAFT,
+    Step.APPROVE_DRAFT,
+    Step.SEND_DRAFT_BACK,
 )
 
 
@@ -100,14 +112,15 @@ FACTS: dict[Step, Callable[[Any], None]] = {
 }
 
 
-def dispatch(order: WorkOrder | None) -> MemoryService:
+def dispatch(order: WorkOrder | None, approvers: tuple[UUID, ...] = ()) -> MemoryService:
     service = MemoryService(
         "dispatch",
         events=handlers.EVENTS,
-        commands=routes.COMMANDS,
+        commands=(*routes.COMMANDS, *draft_handlers.COMMANDS),
         methods={
             WorkingYears: {"calendar": property(lambda _: MONDAY_TO_FRIDAY)},
-            Departments: {"has_queue": lambda *_: True},
+            Departments: {"has_queue": lambda *_: True, "is_street": lambda *_: True},
+            ChosenApprovers: {"list_present": lambda *_: approvers},
         },
     )
     if order is not None:
@@ -140,7 +153,8 @@ def test_the_table_says_who_takes_a_step(row: Any, monkeypatch: pytest.MonkeyPat
             assert order is not None
             kind, fields = COMMANDS[row.step]
             command = kind(command_id=an_id("command"), order_id=order.id, **fields)
-            dispatch(order).carry_out(command, principal, now=NOW)
+            approvers = (an_id("head"),) if row.step is Step.SUBMIT_DRAFT else ()
+            dispatch(order, approvers).carry_out(command, principal, now=NOW)
 
     asked = CO_HANDLER if row.step is Step.COMPLETE_PART else "CGJ"
     usual = officer(asked) if row.step in OF_DEPARTMENTS else CENTRE

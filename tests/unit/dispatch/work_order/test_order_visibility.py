@@ -8,6 +8,7 @@ import pytest
 
 from chassis.principal import Principal
 from chassis.refusal import Invalid, Refusal
+from contracts.dispatch.commands import ContactRecord
 from contracts.dispatch.views import EndingView, OrderEntry, RequestView
 from contracts.intake.views.cases import PageOrder
 from contracts.states import PartState
@@ -165,7 +166,7 @@ def test_a_part_is_shown_with_its_own_result() -> None:
     lead, own, other = TOGETHER.parties
     done = msgspec.structs.replace(own, state=PartState.DONE, result_id=an_id("result"))
     order = msgspec.structs.replace(TOGETHER, parties=(lead, done, other))
-    result = PartResult(TEXT, (a_piece(),))
+    result = PartResult(TEXT, (a_piece(),), ContactRecord(at=order.offered_at, channel="phone"))
     view = build_view(DISPATCHER, found(order=order, parts={an_id("result"): result}))
     assert [(part.state, part.result_text, part.evidence) for part in view.parts] == [
         ("open", None, ()),

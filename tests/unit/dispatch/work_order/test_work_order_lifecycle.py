@@ -50,6 +50,9 @@ def fulfilled(row: Row, **changes: Any) -> GuardInput:
     more: dict[str, Any] = {
         "part": PartState.OPEN,
         "is_unattended": True,
+        "is_street": True,
+        "needs_approval": row.step is Step.SUBMIT_DRAFT,
+        "has_waiting_draft": True,
         "days": 1,
         "limit_days": 5,
         "due_at": NOW,

@@ -137,6 +137,9 @@ EXPECTED: list[tuple[type[NotifiedEvent], set[tuple[UUID, str]]]] = [
         {(OFFICER, "order.supervision_due_soon"), (CO_OFFICER, "order.supervision_due_soon")},
     ),
     (dispatch.WorkOrderAssigned, set()),
+    (dispatch.WorkOrderPassedDown, set()),
+    (dispatch.WorkOrderDrafted, {(OFFICER, "order.draft_waiting")}),
+    (dispatch.WorkOrderDraftSentBack, set()),
     (dispatch.SupervisionChanged, {(DISPATCHER, "case.centre_supervised")}),
     (dispatch.WorkOrderCardShown, {(CO_OFFICER, "order.due_soon")}),
 ]
@@ -391,6 +394,20 @@ def test_an_inspectors_urging_always_reaches_whoever_is_overdue(*, first_today: 
     assert told(lead=None, waits_for="dispatcher") == {centre}
     assert told(lead=None, waits_for="grid_worker") == {centre, (WORKER, "case.urged_by_inspector")}
     assert told() == {centre, (OFFICER, "order.urged_by_inspector")}
+
+
+def test_a_village_hears_of_its_order_and_a_draft_reaches_who_must_act_on_it() -> None:
+    village = an_event(dispatch.WorkOrderAssigned).community
+    assert (CLERK, "order.passed_down") in whom(an_event(dispatch.WorkOrderPassedDown, passed_to=village))
+    assert (CLERK, "order.taken_back") in whom(an_event(dispatch.WorkOrderPassedDown, taken_from=village))
+    assert (CLERK, "order.taken_back") in whom(an_event(dispatch.WorkOrderRecalled, passed_to=village))
+    assert (CLERK, "order.draft_sent_back") in whom(
+        an_event(dispatch.WorkOrderDraftSentBack, passed_to=village)
+    )
+    to_author = an_event(dispatch.WorkOrderDraftSentBack, passed_to=village, to=OFFICER)
+    assert whom(to_author) == {(OFFICER, "order.draft_sent_back")}
+    drafted = an_event(dispatch.WorkOrderDrafted, approvers=(CO_OFFICER,))
+    assert whom(drafted) == {(CO_OFFICER, "order.draft_waiting")}
 
 
 def test_an_assignment_reaches_the_colleague_and_a_progress_report_the_supervisor() -> None:

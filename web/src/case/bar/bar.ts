@@ -30,7 +30,7 @@ export function provideBar(): Bar {
 export const useBar = (): Bar | null => inject(BAR, null)
 
 /** Which main step is filled if several parts have one. */
-export const RANK = { none: 0, fallback: 1, step: 2, conclusion: 3, procedure: 4, signature: 5, danger: 6 }
+export const RANK = { none: 0, fallback: 1, step: 2, conclusion: 3, procedure: 4, signature: 5, review: 6, danger: 7 }
 
 /** Return whether the caller's main step is the one filled button of the bar. */
 export function useIsMain(rank: () => number): Ref<boolean> {

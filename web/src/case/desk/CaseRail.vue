@@ -6,6 +6,7 @@ import { account, categories, hasRole } from '../../session/session'
 import { mayRing } from '../absence/absences'
 import type { DeadlineSpan } from '../course'
 import Facts from '../Facts.vue'
+import { isPassedToUser } from '../steering/marks'
 import { useCase } from '../view/state'
 import { t } from '../words'
 import Deadline from './Deadline.vue'
@@ -76,7 +77,7 @@ const category = computed(() => {
     :names="names"
     @done="onStepDone"
   />
-  <AssignmentAndNotes v-if="isSettled && order" :order="order" />
+  <AssignmentAndNotes v-if="isSettled && order && !isPassedToUser(order)" :order="order" />
   <EarlierCases v-if="isSettled && isCaseStaff" :case-id="caseId" />
   <div v-if="view && (hasRole('archivist') || hasRole('inspector'))" class="part unprinted">
     <DossierButton :case-id="caseId" />

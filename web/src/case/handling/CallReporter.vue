@@ -16,6 +16,7 @@ const LocalOffices = defineAsyncComponent(() => import('../../district/offices/L
 const COMMUNITY_DEPARTMENT = 'COM'
 const ownDepartment = computed(() => {
   if (hasRole('department')) return account.value?.department
+  if (props.order.passing) return props.order.department
   const isOwn = (hasRole('clerk') || hasRole('committee')) && account.value?.community === props.order.community
   return isOwn ? COMMUNITY_DEPARTMENT : null
 })

@@ -2,15 +2,18 @@
 import { defineAsyncComponent, ref } from 'vue'
 import { account, hasRole } from '../../session/session'
 import Sheet from '../../ui/Sheet.vue'
+import { t as draftWords } from '../drafts/words'
 import { dutyUnitCode } from './dutyUnit'
 import { ownDepartment } from './marks'
 import OwnDutyPhone from './OwnDutyPhone.vue'
 import { t } from './words'
 
-// The toolbar of a department's order list: map, figures and duty phone.
+// The toolbar of a department's order list: map, figures, duty phone and approvers.
 
 const OrderMap = defineAsyncComponent(() => import('./OrderMap.vue'))
 const OwnFigures = defineAsyncComponent(() => import('./OwnFigures.vue'))
+const Approvers = defineAsyncComponent(() => import('../drafts/Approvers.vue'))
+const showsApprovers = ref(false)
 const showsMap = ref(false)
 const showsFigures = ref(false)
 const showsPhone = ref(false)
@@ -23,6 +26,8 @@ const showsPhone = ref(false)
       {{ t.figures }}
     </button>
     <button type="button" class="button plain" @click="showsPhone = true">{{ t.dutyPhone }}</button>
+    <button type="button" class="button plain" @click="showsApprovers = true">{{ draftWords.review }}</button>
+    <Sheet v-model="showsApprovers" :title="draftWords.review"><Approvers /></Sheet>
     <Sheet v-model="showsMap" :title="t.map"><OrderMap /></Sheet>
     <Sheet v-model="showsFigures" :title="t.figures"><OwnFigures /></Sheet>
     <Sheet v-model="showsPhone" :title="t.dutyPhone">

@@ -7,7 +7,7 @@ import { formatFullDate, formatDateTime } from '../../time/format'
 import type { Names } from '../names'
 import ProgressForm from './ProgressForm.vue'
 import './demands.css'
-import { ownDepartment } from './marks'
+import { isPassedToUser, ownDepartment } from './marks'
 import { latestSupervisor } from './supervision'
 import { t } from './words'
 
@@ -20,7 +20,11 @@ const isLate = computed(
 )
 const canReportProgress = computed(() => {
   const part = props.order.parts?.find(part => part.department === ownDepartment())
-  return props.isOwnOrder && !!(props.order.supervision || part?.urged_at || (part?.progress && part.due_at))
+  return (
+    props.isOwnOrder &&
+    !isPassedToUser(props.order) &&
+    !!(props.order.supervision || part?.urged_at || (part?.progress && part.due_at))
+  )
 })
 </script>
 

@@ -9,6 +9,9 @@ export const isOpen = ({ state }: OrderView): boolean => ['offered', 'signed', '
 export const ownDepartment = (): string =>
   hasRole('department') ? (account.value?.department ?? '') : COMMUNITY_DEPARTMENT
 
+/** Return whether the user's community works on an order for its street, and has no part of its own. */
+export const isPassedToUser = ({ passing }: OrderView): boolean => !!passing && !hasRole('department')
+
 /** Return an order's "supervised" and "urged" badges. */
 export function orderBadges({ parts = [], supervision }: OrderView): string[] {
   const isUrged = parts.some(part => part.urged_at && part.department === ownDepartment())

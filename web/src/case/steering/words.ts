@@ -41,6 +41,8 @@ const zh = {
   edit: '修改',
   fillIn: '填写',
   marks: { urged: '催办', supervised: '督办', answered: '已反馈' },
+  inReview: '待审核',
+  sentBack: '退回重办',
   continues: '随事件继续处置',
 
   inside: '本单位内部',
@@ -108,6 +110,8 @@ const en: typeof zh = {
   edit: 'Edit',
   fillIn: 'Add',
   marks: { urged: 'Urged', supervised: 'Supervised', answered: 'Answered' },
+  inReview: 'In review',
+  sentBack: 'Sent back',
   continues: 'Continues under the incident',
 
   inside: 'Inside your department',

@@ -12,6 +12,7 @@ import { navigate } from '../../router/router'
 import { hasRole } from '../../session/session'
 import FilePicker from '../../steps/FilePicker.vue'
 import RepeatedPhotos from '../../steps/RepeatedPhotos.vue'
+import { t as stepWords } from '../../steps/words'
 import { words } from '../../words/words'
 import { t } from '../words'
 
@@ -27,13 +28,17 @@ const props = defineProps<{
 
 const form = useForm({
   draft: `order ${props.order.order_id}`,
-  initial: { text: '', contact: props.isIncident ? 'app' : '' },
+  initial: { text: props.order.draft?.text ?? '', contact: props.isIncident ? 'app' : '' },
   files: ['evidence'],
 })
 const { values, files } = form
+const submitLabel = computed(() => {
+  if (props.order.needs_approval) return stepWords.submitDraft
+  return props.isPart ? t.completePart : words.complete
+})
 const missingInputMessage = computed(() =>
   [
-    !files.evidence.length && !props.order.written && t.needsResultPhoto,
+    !files.evidence.length && !props.order.written && !props.order.draft && t.needsResultPhoto,
     !values.text.trim() && words.needsWords,
     !values.contact && t.needsContact,
   ]
@@ -62,9 +67,10 @@ async function complete() {
 </script>
 
 <template>
-  <AppForm class="card" :form="form" :action="complete" :submit-label="isPart ? t.completePart : words.complete">
+  <AppForm class="card" :form="form" :action="complete" :submit-label="submitLabel">
     <h2>{{ t.completeAsk }}</h2>
     <p v-if="order.written" class="soft">{{ t.writtenHow }}</p>
+    <p v-if="order.draft?.evidence.length" class="soft">{{ stepWords.keepsFiles }}</p>
     <FilePicker v-if="order.written" id="evidence" v-model="files.evidence" />
     <Photos v-else v-model="files.evidence" />
     <RepeatedPhotos v-if="order.cycle > 1" :shots="files.evidence" :order-id="order.order_id" :cycle="order.cycle" />

@@ -34,11 +34,11 @@ import {
   Wrench,
 } from '@lucide/vue'
 import type { Component } from 'vue'
-import type { Todo, TodoKind } from '../../api/types'
+import type { Todo, TodoKind, TodoPage } from '../../api/types'
 import { areaOfCase } from '../../incident/caseArea'
 import type { Page as Loader } from '../../router/router'
 import { hasRole } from '../../session/session'
-import { words } from '../../words/words'
+import { named, words } from '../../words/words'
 import { t } from './words'
 
 export type Chip = keyof typeof t.chips
@@ -58,7 +58,7 @@ export interface Kind {
   /** Narrows the rows that `bulk` accepts. */
   canTick?: (todo: Todo) => boolean
   /** A row's facts after the name of its kind, in place of its address. */
-  facts?: (todo: Todo) => (string | false | null | undefined)[]
+  facts?: (todo: Todo, names: TodoPage['names']) => (string | false | null | undefined)[]
 }
 
 const casePage = (id: string): string => `/cases/${id}`
@@ -68,6 +68,7 @@ const incidentPage = within('/desk/incidents#')
 const triageTask: Loader = () => import('../triage/TaskPane.vue')
 const visit: Loader = () => import('../visits/VisitPane.vue')
 const approval: Loader = () => import('../approvals/ApprovalPane.vue')
+const order: Loader = () => import('../orders/OrderPane.vue')
 const caseSteps: Loader = () => import('../queue/StepsPane.vue')
 const delegatedTask: Loader = () => import('../tasks/TaskPane.vue')
 
@@ -93,10 +94,22 @@ export const KINDS: Record<TodoKind, Kind> = {
     icon: Wrench,
     chip: 'orders',
     page: casePage,
-    pane: () => import('../orders/OrderPane.vue'),
+    pane: order,
     bulk: () => import('../orders/SignTicked.vue'),
     canTick: todo => todo.state === 'offered',
-    facts: todo => [todo.state !== 'signed' && words.orderStates[todo.state ?? ''], areaOfCase(todo) || todo.address],
+    facts: (todo, names) => [
+      todo.state !== 'signed' && words.orderStates[todo.state ?? ''],
+      todo.passed_to && t.passedTo(named(names, todo.passed_to)),
+      todo.crew,
+      areaOfCase(todo) || todo.address,
+    ],
+  },
+  review: {
+    icon: ClipboardCheck,
+    chip: 'reviews',
+    page: casePage,
+    pane: order,
+    facts: (todo, names) => [todo.passed_to ? named(names, todo.passed_to) : areaOfCase(todo) || todo.address],
   },
   approval: { icon: Stamp, chip: 'approvals', page: casePage, pane: approval },
   redirect: { icon: ArrowRightLeft, chip: 'approvals', page: casePage, pane: approval },
@@ -184,7 +197,7 @@ export const kindsOf = (chip: Chip): TodoKind[] => ALL_KINDS.filter(kind => KIND
 
 /** Return the page on which a to-do is done. */
 export function pageOf(todo: Todo): string {
-  if (todo.kind === 'order' && todo.order_id) return `/orders/${todo.order_id}`
+  if (KINDS[todo.kind].pane === order && todo.order_id) return `/orders/${todo.order_id}`
   const { page } = KINDS[todo.kind]
   return page(page === casePage ? (todo.case_id ?? todo.subject_id) : todo.subject_id)
 }

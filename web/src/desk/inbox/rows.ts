@@ -78,11 +78,12 @@ export function factsOf(todo: Todo, names: Names): string[] {
     todo.resembles_danger && t.resemblesDanger,
     todo.also?.includes('unheard') && t.kinds.unheard.name,
     todo.also?.includes('help') && t.kinds.help.name,
+    todo.rework && t.rework,
     todo.held_by && t.heldBy(todo.held_by),
     todo.confidential && t.confidential,
     todo.urged && t.urged,
     !!todo.not_home && t.notHome(todo.not_home),
-    ...(facts?.(todo) ?? [!!todo.count && t.counts[todo.kind]?.(todo.count), where]),
+    ...(facts?.(todo, names) ?? [!!todo.count && t.counts[todo.kind]?.(todo.count), where]),
   ].filter((fact): fact is string => !!fact && fact !== title)
 }
 

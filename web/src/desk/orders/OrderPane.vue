@@ -44,7 +44,11 @@ useKeys([{ keys: ['p'], name: () => t.print, handler: printPage }])
   <CasePane ref="pane" v-model:step="step" :order-id="todo.order_id!" :without="['sign']" @done="onStepDone">
     <template #actions="{ order }">
       <template v-if="allows(order!, 'sign')">
-        <SignButton :ids="[order!.order_id]" @signed="refreshAll" />
+        <SignButton
+          :ids="[order!.order_id]"
+          :secondary="allows(order!, 'pass_down') && !order!.is_private"
+          @signed="refreshAll"
+        />
         <button v-if="allows(order!, 'return')" type="button" class="button" @click="step = 'return'">
           {{ stepWords.steps.return }}
         </button>

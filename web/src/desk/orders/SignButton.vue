@@ -9,7 +9,7 @@ import { useKeys } from '../../ui/keys'
 import { t } from './words'
 
 /** Signs for orders with one click or key. */
-const props = defineProps<{ ids: string[] }>()
+const props = defineProps<{ ids: string[]; secondary?: boolean }>()
 const emit = defineEmits<{ signed: [message: string] }>()
 
 const signing = useAction()
@@ -29,7 +29,13 @@ useKeys([{ keys: ['s'], name: () => t.sign(props.ids.length), handler: () => voi
 </script>
 
 <template>
-  <button type="button" class="button main" :disabled="!ids.length || signing.busy" @click="sign">
+  <button
+    type="button"
+    class="button"
+    :class="{ main: !secondary }"
+    :disabled="!ids.length || signing.busy"
+    @click="sign"
+  >
     {{ t.sign(ids.length) }}
     <KeyCap of="s" />
   </button>

@@ -1,0 +1,90 @@
+"""Passing an order down 转派, and the review 审核 of an answer before it leaves its unit."""
+
+from datetime import datetime
+from enum import StrEnum
+from typing import Annotated, ClassVar
+from uuid import UUID
+
+import msgspec
+
+from contracts.dispatch.commands import DispatchCommand, OrderCommand
+from contracts.dispatch.queries import DispatchQuery
+from contracts.dispatch.steering import MAX_TEXT_LENGTH
+from contracts.limits import Code, described, words
+from contracts.readers import Readers, read_by
+
+
+class PassDownOrder(OrderCommand):
+    """转派: give the work on a street's order to one of its communities, and sign for it if necessary.
+
+    The street keeps the order and its limit. Without a community, it takes the work back.
+    """
+
+    method: ClassVar[str] = "pass_down_order"
+    community: Code | None = None
+    text: Annotated[str, words(0, MAX_TEXT_LENGTH), read_by(Readers.DEPARTMENT)] = ""
+
+
+class PassingRefusal(StrEnum):
+    """Why an order cannot be passed down."""
+
+    PRIVATE = "private"
+    DANGER = "danger"
+    CO_HANDLER = "co_handler"
+
+
+class PassingTerms(msgspec.Struct, frozen=True, kw_only=True):
+    """Where a street can pass an order, and when the answer would be due.
+
+    The gateway adds the `communities` that lie in the `streets`. `vacant` places have no account that handles
+    orders. `refusal` says why the order cannot be passed down, if it cannot.
+    """
+
+    streets: tuple[str, ...]
+    communities: tuple[str, ...] = ()
+    vacant: tuple[str, ...]
+    answer_by: datetime
+    refusal: PassingRefusal | None = None
+
+
+class GetPassingTerms(DispatchQuery[PassingTerms]):
+    """What a street needs to know before it passes an order down."""
+
+    method: ClassVar[str] = "passing_terms"
+    order_id: UUID
+
+
+class ApproveDraft(OrderCommand):
+    """审核通过: complete your unit's part with the draft `result_id`, or with `text` as its words."""
+
+    method: ClassVar[str] = "approve_draft"
+    result_id: UUID
+    text: Annotated[str, words(1, 5_000), read_by(Readers.REPORTER)] | None = None
+
+
+class SendDraftBack(OrderCommand):
+    """退回重办: send the draft `result_id` back to whoever wrote it. The time limit does not change."""
+
+    method: ClassVar[str] = "send_draft_back"
+    result_id: UUID
+    reason: Annotated[str, words(1, MAX_TEXT_LENGTH), read_by(Readers.DEPARTMENT)]
+
+
+class Approvers(msgspec.Struct, frozen=True, kw_only=True):
+    """The members of a unit who approve its answers. Without any, every member completes orders directly."""
+
+    accounts: tuple[UUID, ...]
+
+
+class SetApprovers(DispatchCommand[Approvers]):
+    """Choose who approves your unit's answers. Once there are approvers, only they may change this."""
+
+    method: ClassVar[str] = "set_approvers"
+    command_id: UUID
+    accounts: Annotated[tuple[UUID, ...], described("People of `GET /department/colleagues`.")]
+
+
+class GetApprovers(DispatchQuery[Approvers]):
+    """Those who approve your unit's answers today."""
+
+    method: ClassVar[str] = "approvers"

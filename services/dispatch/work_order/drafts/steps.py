@@ -1,0 +1,145 @@
+"""What passing down 转派 and each step of a draft change. Pure."""
+
+from collections.abc import Collection
+from datetime import datetime
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from chassis.principal import COMMUNITY_WORK, Principal
+from contracts.dispatch.drafts import PassDownOrder, PassingRefusal, SendDraftBack
+from contracts.dispatch.events import WorkOrderDrafted, WorkOrderDraftSentBack, WorkOrderPassedDown
+from contracts.dispatch.steering import MAX_TEXT_LENGTH
+from services.dispatch.deadline.deadline import Clock
+from services.dispatch.work_order.callers import Caller
+from services.dispatch.work_order.decision import (
+    StepOutcome,
+    apply_row,
+    build_events,
+    check_step,
+    compute_passed_due,
+    is_open_to,
+    renew_passing,
+)
+from services.dispatch.work_order.errors import PartNotOpen
+from services.dispatch.work_order.lifecycle import Step
+from services.dispatch.work_order.party import Draft, Passing
+from services.dispatch.work_order.result import Result
+from services.dispatch.work_order.work_order import WorkOrder, find_own_party
+from services.wording import fit_text
+
+
+def find_passing_refusal(order: WorkOrder, community: str | None = None) -> PassingRefusal | None:
+    """Return why an order cannot be passed down to a community, or to any; None if it can."""
+    if order.restriction.is_private:
+        return PassingRefusal.PRIVATE
+    if order.danger:
+        return PassingRefusal.DANGER
+    if community == order.community and COMMUNITY_WORK in order.co_handlers:
+        return PassingRefusal.CO_HANDLER
+    return None
+
+
+def needs_approval(order: WorkOrder, principal: Principal, approvers: Collection[UUID]) -> bool:
+    """Return whether the caller's answer is only a draft, given the `approvers` of her unit.
+
+    A community that works for a street always writes drafts. Software has no account, and never does.
+    """
+    if find_own_party(principal, order) is None:
+        return True
+    return bool(approvers) and principal.account not in (None, *approvers) and not order.is_emergency
+
+
+def pass_down(
+    order: WorkOrder, command: PassDownOrder, *, is_street: bool, by: Caller, clock: Clock
+) -> StepOutcome:
+    """转派: give the work to a community, or take it back. Another's draft is dropped.
+
+    Raises: IllegalTransition, NotTheLead, Forbidden, Conflict, TextTooLong.
+    """
+    lead, community = order.parties[0], command.community
+    refusal = find_passing_refusal(order, community) if community else None
+    row = check_step(
+        order, Step.PASS_DOWN, by=by, now=clock.now, is_street=is_street, passing_refusal=refusal
+    )
+    text, due_at = fit_text(command.text, "text", 0, MAX_TEXT_LENGTH), lead.term.due_at
+    passing = None
+    if community is not None:
+        passing = Passing(community=community, text=text, answer_by=compute_passed_due(order, due_at, clock))
+    draft = lead.draft if lead.draft and lead.draft.community == community else None
+    passed = apply_row(order, row, parties=order.change_party(order.lead, passing=passing, draft=draft))
+    former = order.passing.community if order.passing and order.passing.community != community else None
+    return StepOutcome(
+        passed,
+        build_events(WorkOrderPassedDown, passed, at=clock.now, taken_from=former),
+        detail={"community": community, "text": text} if community else {},
+    )
+
+
+def submit(
+    order: WorkOrder,
+    result: Result | None,
+    *,
+    result_sha256: str,
+    community: str | None,
+    approvers: tuple[UUID, ...],
+    by: Caller,
+    now: datetime,
+) -> StepOutcome:
+    """提交审核: make a result the draft of a party, in place of any earlier one.
+
+    Raises: IllegalTransition, PartNotOpen, UnknownResult, ResultDiffers, EvidenceMissing.
+    """
+    row = check_step(
+        order,
+        Step.SUBMIT_DRAFT,
+        by=by,
+        now=now,
+        needs_approval=True,
+        result=result,
+        result_sha256=result_sha256,
+    )
+    if result is None or not is_open_to(order, by.department):
+        raise PartNotOpen(department=by.department)
+    draft = Draft(result_id=result.id, at=now, by=result.handed_in_by, community=community)
+    drafted = apply_row(order, row, parties=order.change_party(by.department, draft=draft))
+    return StepOutcome(
+        drafted,
+        build_events(WorkOrderDrafted, drafted, at=now, party=by.department, approvers=approvers),
+        detail={"party": by.department} | _describe_author(draft),
+    )
+
+
+def find_waiting_draft(order: WorkOrder, department: str, result_id: UUID) -> Draft | None:
+    """Return a party's draft, if it is the one with this result and waits for review."""
+    party = order.party(department)
+    draft = party.waiting_draft if party else None
+    return draft if draft and draft.result_id == result_id else None
+
+
+def send_back(
+    order: WorkOrder, command: SendDraftBack, *, may_approve: bool, by: Caller, clock: Clock
+) -> StepOutcome:
+    """退回重办: return a draft to its author. A community whose time has passed gets a new one.
+
+    Raises: IllegalTransition, Conflict, Forbidden, TextTooShort, TextTooLong.
+    """
+    draft, reason = find_waiting_draft(order, by.department, command.result_id), command.reason.strip()
+    facts = {"has_waiting_draft": draft is not None, "needs_approval": not may_approve, "reason": reason}
+    row = check_step(order, Step.SEND_DRAFT_BACK, by=by, now=clock.now, **facts)
+    party = order.party(by.department)
+    assert party is not None and draft is not None, "the guards have found the draft"  # noqa: PT018
+    passing = renew_passing(party.passing, order, party.term.due_at, clock)
+    parties = order.change_party(by.department, draft=replace(draft, reason=reason), passing=passing)
+    returned = apply_row(order, row, parties=parties)
+    return StepOutcome(
+        returned,
+        build_events(
+            WorkOrderDraftSentBack, returned, at=clock.now, to=None if draft.community else draft.by
+        ),
+        detail={"party": by.department, "text": reason} | _describe_author(draft),
+    )
+
+
+def _describe_author(draft: Draft) -> dict[str, str]:
+    return {} if draft.community is None else {"community": draft.community}

@@ -1,0 +1,98 @@
+import { bilingual } from '../../words/words'
+
+const zh = {
+  passing: '转派到村（社区）',
+  stillOurs: '仍由本单位主办，时限不变，答复经本单位审核后上报。',
+  community: '村（社区）',
+  choose: '请选择',
+  ownCommunity: '案件所在的村（社区）',
+  vacant: (name: string): string => `${name}没有账号，收不到工单。请电话通知，并由本单位代为答复。`,
+  answerBy: (when: string): string => `答复期限：${when}`,
+  instruction: '办理要求',
+  signAndPass: (name: string): string => `签收并转派${name && `到${name}`}`,
+  passTo: (name: string): string => `转派${name && `到${name}`}`,
+  passAgain: '改派其他村（社区）',
+  takeBack: '收回自办',
+  takeBackSure: (name: string): string => `从${name}收回，由本单位办理？它提交的答复将作废。`,
+  dropsDraft: '已提交的答复将作废。',
+  passed: (name: string): string => `已转派到${name}`,
+  takenBack: '已收回，由本单位办理。',
+  fromStreet: (street: string): string => `${street}转派，答复经其审核后上报`,
+  refusals: {
+    private: '此事涉及隐私或基层工作人员，不能转派到村（社区），请本单位直接办理。',
+    danger: '险情不能转派，请本单位直接处置。',
+    co_handler: '该村（社区）已是协办单位。',
+  },
+
+  answerOf: (who: string): string => `${who}的答复`,
+  colleague: '同事',
+  unseen: '审核通过前，区指导中心和上报人看不到。',
+  waits: '已提交，等待审核。',
+  sentBack: '答复被退回，请重新办理：',
+  submitted: (when: string): string => `${when}提交`,
+  edit: '修改文字',
+  answer: '答复',
+  approve: '审核通过并办结',
+  approved: '已审核通过并办结。',
+  sendBack: '退回重办',
+  reason: '退回原因',
+  sentBackNow: '已退回重办。',
+
+  review: '答复审核',
+  reviewHow:
+    '勾选审核人后，其他同事的答复要经其中一人审核才办结。不勾选则不审核。险情、紧急工单、办理结论和本单位系统提交的答复直接办结。',
+  approvers: '审核人',
+  onlyApprovers: '只有审核人可以修改。',
+  save: '保存',
+  saved: '已保存。',
+}
+
+const en: typeof zh = {
+  passing: 'Passing down',
+  stillOurs: 'You keep the order and its limit, and review the answer.',
+  community: 'Village or community',
+  choose: 'Choose one',
+  ownCommunity: 'Where the case lies',
+  vacant: name => `${name} has no account and will not see the order. Call them, and answer for them.`,
+  answerBy: when => `Answer by ${when}`,
+  instruction: 'Instruction',
+  signAndPass: name => `Sign and pass down${name && ` to ${name}`}`,
+  passTo: name => `Pass down${name && ` to ${name}`}`,
+  passAgain: 'Pass to another',
+  takeBack: 'Take back',
+  takeBackSure: name => `Take the order back from ${name}? Its answer will be dropped.`,
+  dropsDraft: 'The submitted answer will be dropped.',
+  passed: name => `Passed down to ${name}`,
+  takenBack: 'Taken back. The work is yours again.',
+  fromStreet: street => `Passed down by ${street}, which reviews your answer`,
+  refusals: {
+    private: 'This matter is private or concerns local staff, so it cannot be passed down. Handle it yourselves.',
+    danger: 'A danger cannot wait to be passed down. Handle it yourselves.',
+    co_handler: 'This community already has its own part of the order.',
+  },
+
+  answerOf: who => `Answer from ${who}`,
+  colleague: 'a colleague',
+  unseen: 'The guidance centre and the reporter see it only once it is approved.',
+  waits: 'Submitted, and waiting for review.',
+  sentBack: 'The answer was sent back: ',
+  submitted: when => `Submitted ${when}`,
+  edit: 'Edit the words',
+  answer: 'Answer',
+  approve: 'Approve and complete',
+  approved: 'Approved and completed.',
+  sendBack: 'Send back',
+  reason: 'What has to change',
+  sentBackNow: 'Sent back.',
+
+  review: 'Review of answers',
+  reviewHow:
+    'If you tick approvers, one of them must approve everybody else’s answers. Dangers, urgent orders, conclusions and your software’s answers complete directly.',
+  approvers: 'Approvers',
+  onlyApprovers: 'Only an approver can change this.',
+  save: 'Save',
+  saved: 'Saved.',
+}
+
+/** The texts of passing an order down, and of reviewing an answer. */
+export const t = bilingual(zh, en)
