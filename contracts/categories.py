@@ -6,7 +6,7 @@ from typing import Annotated
 import msgspec
 
 from contracts.limits import Code, described
-from contracts.procedures import Procedure
+from contracts.procedures import PROCEDURES, CaseAudience, Procedure, pick_narrowest
 
 
 class Purpose(StrEnum):
@@ -36,6 +36,8 @@ DANGERS = (
 )
 # A change that would leave one of these without a category in force is refused.
 REQUIRED_PURPOSES = (*DANGERS, Purpose.WATCH_ALARM, Purpose.STAFF_COMPLAINT)
+# The group that gathers the built-in categories beside a district's whole list.
+OTHER_MATTERS = "S-OTHER"
 
 
 class Flag(StrEnum):
@@ -58,6 +60,8 @@ class Flag(StrEnum):
     GROUPED_BY_NAME = "grouped_by_name"
     # 书面答复: its cases are answered in writing, unless a dispatcher decides otherwise.
     WRITTEN = "written"
+    # It is about somebody's means, health or family: of local staff, only the clerks read its cases.
+    PERSONAL = "personal"
     # The published figures count its cases apart from the headline, as disputes or as petitions.
     COUNTED_AS_DISPUTE = "counted_as_dispute"
     COUNTED_AS_PETITION = "counted_as_petition"
@@ -79,6 +83,18 @@ class Traits(msgspec.Struct, frozen=True, kw_only=True):
     meaning: Annotated[
         int, described("Rises when the code gets another meaning; nothing of the earlier one applies then.")
     ] = 1
+
+    @property
+    def audience(self) -> CaseAudience:
+        """Which staff may read its cases."""
+        usual = PROCEDURES[self.procedure].audience
+        return pick_narrowest(usual, CaseAudience.WINDOW) if Flag.PERSONAL in self.flags else usual
+
+    @property
+    def is_indispensable(self) -> bool:
+        """Whether it is for dangers, complaints or applications, which only a person's choice replaces."""
+        is_guarded = self.procedure in {Procedure.COMPLAINT, Procedure.APPLICATION}
+        return is_guarded or self.serves(*REQUIRED_PURPOSES)
 
     def serves(self, *purposes: Purpose) -> bool:
         """Return whether the category has any of the purposes."""

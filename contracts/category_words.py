@@ -36,6 +36,7 @@ FLAG_NAMES: Mapping[Flag, Text] = {
     Flag.BACKLOG: Text("long-standing petition", "信访积案"),
     Flag.ABOUT_PROPERTY_COMPANY: Text("is about property companies", "反映物业公司"),
     Flag.GROUPED_BY_NAME: Text("recurs only at a named place", "按地点名称归并"),
+    Flag.PERSONAL: Text("is kept from grid workers", "网格员不可见"),
     Flag.COUNTED_AS_DISPUTE: Text("counted as a dispute", "按纠纷统计"),
     Flag.COUNTED_AS_PETITION: Text("counted as a petition", "按信访统计"),
 }

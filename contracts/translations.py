@@ -648,6 +648,7 @@ SENTENCES = {
     "a local body leads only ordinary cases of its places and categories; correct them or choose a bureau": (
         "物业公司和街道只主办本区域、约定类别的事项，不办投诉、保密件和险情；请更正地点或类别，或改选区直部门"
     ),
+    "this category has no lead yet; choose one": "这个类别还没有主办部门，请先指定一个",
     "this body works in some places only; name it by correcting the category, or choose a bureau": (
         "该单位只负责部分区域；请用“更正类别”指定它主办，或改选区直部门"
     ),

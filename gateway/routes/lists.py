@@ -49,6 +49,7 @@ def enrich_triage(page: TriagePage) -> TriagePage:
         *_list_codes_of_cases(page.items),
         *(code for each in suggested for code in (each.category, each.lead)),
         *(each.street_office for each in page.items if each.street_office),
+        *page.learned_leads.values(),
     )
     items = _with_colleagues(_with_previews(decided.add_decisions_to_excerpts(page.items)))
     mentioned = (each.mention.code for each in items if each.mention)

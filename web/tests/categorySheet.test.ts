@@ -42,7 +42,7 @@ test('a number with a new meaning is pointed out, and a whole group gets one tim
   const page = newPage()
   const chosen: unknown[] = []
   const preview = {
-    close_replaced: true,
+    applications: [],
     items: ITEMS,
     purposes: [],
     closed: [],
@@ -74,11 +74,11 @@ test('a choice for a group replaces earlier ones for its rows, in that field alo
 })
 
 const LEADS = {
-  close_replaced: true,
+  applications: [],
   items: [
     ITEMS[0],
-    { ...ITEMS[1], lead: 'street', lead_guessed: true },
-    { ...ITEMS[1], code: '6', name_zh: '杂项', lead: 'DDC', lead_guessed: true, unassigned: true },
+    { ...ITEMS[1], lead: 'street' },
+    { ...ITEMS[1], code: '6', name_zh: '杂项', lead: 'DDC', unassigned: true },
   ],
   purposes: [],
   closed: [{ code: '1', name_zh: '旧类别' }],
@@ -87,13 +87,27 @@ const LEADS = {
   unknown_leads: [],
 }
 
-test('a guessed lead is marked, and the categories without a lead are counted and can be shown alone', async () => {
+test('the categories without a lead are counted and can be shown alone', async () => {
   const page = newPage()
   mount(page, CategorySheet, { preview: LEADS, choices: noChoices(), busy: false })
-  expect(page.textContent).toMatch(/1个类别看不出该由谁负责.*推测：事发地的街道办事处/s)
+  expect(page.textContent).toMatch(/1个类别没有写责任单位.*事发地的街道办事处/s)
   await within(page).press('只看这些')
   await nextTick()
   expect([page.textContent.includes('杂项'), page.textContent.includes('场馆')]).toEqual([true, false])
+})
+
+test('a built-in application is kept until one category is chosen to replace it', async () => {
+  const page = newPage()
+  const chosen: unknown[] = []
+  const preview = { ...LEADS, items: LEADS.items.slice(1), applications: [{ code: '0801', name_zh: '低保' }] }
+  const choices = { ...noChoices(), items: { 5: { resembles: '0801' } } }
+  mount(page, CategorySheet, { preview, choices, busy: false, onChoose: (each: unknown) => chosen.push(each) })
+  page.querySelector('details')!.dispatchEvent(new Event('toggle'))
+  await nextTick()
+  const question = page.querySelector<HTMLSelectElement>('details select')!
+  expect(question.options[question.selectedIndex]!.text).toBe('沿用“低保”')
+  await enter(question, '6')
+  expect(chosen).toEqual([{ ...noChoices(), items: { 5: {}, 6: { resembles: '0801' } } }])
 })
 
 test('a preview counts the categories of the sheet, not the changes that they bring', async () => {

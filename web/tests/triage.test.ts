@@ -144,6 +144,20 @@ test('a digit does not take a suggestion that has just replaced another', async 
   expect(decided()).toEqual(['a2'])
 })
 
+test('a category without a lead asks for one, and is sent with it', async () => {
+  const before = categories.value
+  onTestFinished(() => void (categories.value = before))
+  const answers = { '/reference/departments': { items: [{ code: 'ZJJ', name_zh: '住建局', name_en: 'Housing' }] } }
+  const list = showTodos(Triage, { todos: [], reports: [report('a', 1)], answers })
+  await list.opens('a')
+  categories.value = [{ code: 'a1', name_zh: '护栏', department: 'DDC' }] as typeof before
+  await pressKeys('1')
+  await waitFor(() => expect(list.page.textContent).toContain('这个类别还没有主办部门'))
+  expect(decided()).toEqual([])
+  await waitFor(() => list.page.querySelector<HTMLElement>('dialog [role=option]')!.click())
+  await waitFor(() => expect([...pendingDecisions.values()][0]?.body).toEqual({ category: 'a1', lead: 'ZJJ' }))
+})
+
 test('the next reports are fetched before they are opened', async () => {
   const list = showTodos(Triage, { todos: [], reports: [report('first', 1), report('ahead', 2)] })
   await list.opens('first')

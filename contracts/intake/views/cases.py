@@ -81,6 +81,7 @@ class KeptFor(StrEnum):
     READING = "reading"  # 待中心先看: the centre has not classified the report yet
     LATER_WORDS = "later_words"  # 补充内容先由中心看
     PERSON_IN_DANGER = "person_in_danger"  # 涉及人身安危
+    CATEGORY = "category"  # 类别涉及个人情况
     SOURCE = "source"  # 来自不公开的案件
 
 
@@ -288,10 +289,14 @@ class TriageItem(CaseSummary, frozen=True, kw_only=True):
 
 
 class TriagePage(msgspec.Struct, frozen=True, kw_only=True):
-    """A page of reports that await classification; `next_cursor` and `names` are as in `CasePage`."""
+    """A page of reports that await classification; `next_cursor` and `names` are as in `CasePage`.
+
+    `learned_leads` has the usual lead of each category that leaves it to the dispatcher, once she has chosen.
+    """
 
     items: tuple[TriageItem, ...]
     next_cursor: str | None
+    learned_leads: dict[str, str] = {}
     names: dict[str, Name] = {}
 
 

@@ -28,20 +28,20 @@ class CategoryChoice(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=Tr
     limit: _Short | None = None
     lead: _Short | None = None
     publishable: bool | None = None
+    personal: bool | None = None
     name_zh: _Short | None = None
 
 
 class CategoryChoices(msgspec.Struct, frozen=True, kw_only=True):
     """Corrections by the code of a group or category, and the code of the category for a purpose.
 
-    `close_replaced` closes the built-in categories that listed ones replace; by default, only a whole list
-    does that. With it, `close_rest` closes the others too, except those that the district needs. An empty
-    code leaves a purpose where it is. `leads` has a lead for each of the preview's `unknown_leads`.
+    A built-in category is closed once a listed one takes its purposes, or is chosen to resemble it if it is
+    an application. `close_rest` closes the others too, except those that the district needs. An empty code
+    leaves a purpose where it is. `leads` has a lead for each of the preview's `unknown_leads`.
     """
 
     items: dict[str, CategoryChoice] = {}
     purposes: dict[Purpose, str] = {}
-    close_replaced: bool | None = None
     leads: dict[str, _Short] = {}
     close_rest: bool = False
 
@@ -60,7 +60,7 @@ class ListedCategory(msgspec.Struct, frozen=True, kw_only=True):
 
     `number` is what the sheet calls it, `replaces` the name that its code has had, and `names` all its names
     if the sheet has several. `proposed` lists the fields of `CategoryChoice` that the sheet leaves open.
-    `lead_guessed` marks a lead that nobody stated or chose, and `unassigned` one left to the guidance centre.
+    `unassigned` marks a category whose lead is left to the dispatcher.
     """
 
     code: str
@@ -77,7 +77,6 @@ class ListedCategory(msgspec.Struct, frozen=True, kw_only=True):
     lead: str | None = None
     traits: Traits | None = None
     proposed: tuple[str, ...] = ()
-    lead_guessed: bool = False
     unassigned: bool = False
 
 
@@ -104,12 +103,13 @@ class CategoryPreview(msgspec.Struct, frozen=True, kw_only=True):
     """The sheet as a tree, each group before its members, and what becomes of the other categories.
 
     `closed` and `kept` are built-in categories. `standard` lists those that a category may resemble.
+    `applications` are the standard ones whose built-in category nobody has replaced yet.
     `unknown_leads` are what the sheet names as leads, but is not on record.
     """
 
     items: tuple[ListedCategory, ...]
     purposes: tuple[PurposeHolder, ...]
-    close_replaced: bool
+    applications: tuple[NamedCategory, ...]
     closed: tuple[NamedCategory, ...]
     kept: tuple[NamedCategory, ...]
     standard: tuple[NamedCategory, ...]

@@ -14,6 +14,7 @@ from chassis.data.table_store import TableStore, list_columns
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from contracts.categories import Purpose
+from contracts.procedures import GUIDANCE_CENTRE
 from contracts.registry.events import UNKNOWN_PLACE, Tier
 from services.intake.reference.changes import GridChange
 from services.intake.reference.values import (
@@ -115,12 +116,23 @@ jsonb_set(d.remit, '{places}', (d.remit -> 'places') || (
 _LOCAL_LEADS = f"SELECT code, name, {_REMIT} AS remit FROM departments AS d"  # noqa: S608 - constants
 _LEADS_BY_CODE = f"{_LOCAL_LEADS} WHERE code = ANY(%(codes)s) AND remit IS NOT NULL"
 _STREET_OFFICES = f"{_LOCAL_LEADS} WHERE remit ->> 'kind' = 'street' AND NOT removed ORDER BY code"
+# Of the last five cases of an unassigned category, the commonest lead; of several, the latest.
+_LEARNED_LEAD = f"""
+CASE WHEN categories.department = '{GUIDANCE_CENTRE}' THEN (
+    SELECT lead FROM (
+        SELECT c.lead, c.reported_at FROM cases AS c JOIN departments AS d ON d.code = c.lead
+        WHERE c.category = categories.code AND c.stated_traits -> 'meaning' = categories.traits -> 'meaning'
+        AND NOT d.removed AND d.remit ->> 'kind' IS NULL ORDER BY c.reported_at DESC LIMIT 5
+    ) AS latest GROUP BY lead ORDER BY count(*) DESC, max(reported_at) DESC LIMIT 1
+) END
+"""  # noqa: S608 - a constant
+_LEARNED_LEADS = sa.text(f"SELECT code, {_LEARNED_LEAD} FROM categories")  # noqa: S608 - a constant
 _CATEGORIES = f"""
 SELECT {list_columns(categories)}, (
     SELECT coalesce(jsonb_agg(jsonb_build_object('code', d.code, 'name', d.name, 'remit', {_REMIT})), '[]')
     FROM departments AS d WHERE NOT d.removed
     AND (d.remit -> 'categories' ? categories.code OR d.remit ->> 'kind' = 'street')
-) AS local_leads
+) AS local_leads, {_LEARNED_LEAD} AS learned_lead
 FROM categories WHERE code = ANY(%(codes)s)
 """  # noqa: S608 - the model's names
 _HOLDERS = "WHERE traits -> 'purposes' <> '[]' OR code = ANY(%(codes)s)"
@@ -207,6 +219,11 @@ def load_categories_with_leads(connection: Connection, codes: Iterable[str]) -> 
     """
     found = direct.values(connection, Category, _CATEGORIES, {"codes": list(codes)})
     return {each.code: each for each in found}
+
+
+def load_learned_leads(connection: Connection) -> dict[str, str]:
+    """Return the leads that unassigned categories have learned, by category."""
+    return {code: lead for code, lead in connection.execute(_LEARNED_LEADS) if lead}
 
 
 def find_local_lead(uow: UnitOfWork, code: str | None) -> LocalLead | None:

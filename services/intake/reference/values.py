@@ -7,6 +7,7 @@ from re import compile as pattern
 import msgspec
 
 from contracts.categories import Flag, Purpose, Traits
+from contracts.procedures import GUIDANCE_CENTRE
 from contracts.registry.events import Tier
 from contracts.registry.remits import Remit
 from contracts.vocabulary import Kind, Urgency
@@ -95,6 +96,8 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     groups: tuple[str, ...] = ()
     street_leads: bool = False
     local_leads: tuple[LocalLead, ...] = ()
+    # If it `is_unassigned`: the department that has led most of its latest cases.
+    learned_lead: str | None = None
     # The last name of each earlier meaning of the code, from the first on.
     earlier_names: tuple[str, ...] = ()
 
@@ -108,6 +111,11 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
         if meaning == self.traits.meaning:
             return self.name
         return dict(enumerate(self.earlier_names, start=1)).get(meaning, "")
+
+    @property
+    def is_unassigned(self) -> bool:
+        """Whether its lead is left to the dispatcher."""
+        return self.department == GUIDANCE_CENTRE
 
     @property
     def may_be_public(self) -> bool:

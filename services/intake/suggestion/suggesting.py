@@ -1,7 +1,7 @@
 """Suggests categories and departments for reports, from sample words and the district's own cases."""
 
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from datetime import date, datetime
 from itertools import islice
 from weakref import WeakKeyDictionary
@@ -9,13 +9,13 @@ from weakref import WeakKeyDictionary
 from sqlalchemy import Connection, Engine
 
 from chassis.data.engine import Database
-from contracts.categories import Purpose
+from contracts.categories import OTHER_MATTERS, Purpose
 from contracts.intake.views.cases import Suggestion
 from contracts.procedures import Procedure
 from services.intake.reference.repository import CategoryStore, DepartmentStore
 from services.intake.reference.values import Category, choose_holder
 from services.intake.suggestion import repository
-from services.intake.suggestion.linear import LinearModel, build_from_samples
+from services.intake.suggestion.linear import Guess, LinearModel, build_from_samples
 from services.intake.suggestion.repository import Models
 from services.sample_words import load_sample_words
 
@@ -35,7 +35,8 @@ class Suggester:
         self.models = Models()
         self._categories: dict[str, Category] = {}
         self._departments: set[str] = set()
-        self._samples = self._model = LinearModel()
+        self._samples = self._own_samples = self._model = LinearModel()
+        self._suggested: set[str] = set()
         self.staff_complaint: str | None = None
         self._trained_at: datetime | None = None
         self._next = 0.0
@@ -57,13 +58,16 @@ class Suggester:
         """Suggest from these categories, by the trained model if it fits them."""
         if in_force != self._categories:
             self._categories, self._samples = in_force, build_from_samples(build_samples(in_force.values()))
-        self._model = self.models.categories if self._is_model_usable() else self._samples
+            own = build_samples(filter(is_suggested, in_force.values()))
+            self._suggested = set(own)
+            self._own_samples = self._samples if len(own) == len(in_force) else build_from_samples(own)
+        self._model = self.models.categories if self._is_model_usable() else self._own_samples
         holder = choose_holder(in_force.values(), Purpose.STAFF_COMPLAINT, today)
         self.staff_complaint = None if holder is None else holder.code
 
     def _is_model_usable(self) -> bool:
         """Return whether the trained model knows a category in force, and none in an earlier meaning."""
-        known = [code for code in self.models.categories.labels if code in self._categories]
+        known = [code for code in self.models.categories.labels if code in self._suggested]
         return bool(known) and all(self.get_meaning(code) == self.models.meanings.get(code) for code in known)
 
     def get_category(self, code: str) -> Category | None:
@@ -74,6 +78,9 @@ class Suggester:
         """Return the meaning in which a category is suggested, or None if it is not in force."""
         category = self._categories.get(code or "")
         return None if category is None else category.traits.meaning
+
+    def _guess(self, text: str) -> Iterator[Guess]:
+        return (each for each in self._model.guess_labels(text) if each.label in self._suggested)
 
     def _is_complaint(self, code: str) -> bool:
         return self._categories[code].traits.procedure is Procedure.COMPLAINT
@@ -91,7 +98,7 @@ class Suggester:
 
         If the report already names a category (`named`), that category comes first.
         """
-        guessed = ((each.label, each.share) for each in self._model.guess_labels(text) if each.label != named)
+        guessed = ((each.label, each.share) for each in self._guess(text) if each.label != named)
         found = (
             Suggestion(category=code, lead=self._categories[code].department, share=round(share, 3))
             for code, share in ((named or "", 1.0), *guessed)
@@ -103,7 +110,7 @@ class Suggester:
         """Return the likeliest category for a report that goes to `lead`; never one for complaints."""
         weights = {
             each.label: each.share * (_OWN_CATEGORY if category.department == lead else 1)
-            for each in self._model.guess_labels(text)
+            for each in self._guess(text)
             if (category := self._categories.get(each.label)) and not self._is_complaint(each.label)
         }
         return max(weights, key=weights.__getitem__, default=None)
@@ -147,6 +154,11 @@ def load_categories_in_force(connection: Connection, today: date) -> dict[str, C
     """Return the categories that a new case may get, by code."""
     known = CategoryStore.read(connection, "ORDER BY code", {})
     return {each.code: each for each in known if each.in_force(today)}
+
+
+def is_suggested(category: Category) -> bool:
+    """Return whether a category is suggested; beside a district's whole list, few built-in ones are."""
+    return OTHER_MATTERS not in category.groups or category.traits.is_indispensable
 
 
 def build_samples(categories: Iterable[Category]) -> dict[str, str]:

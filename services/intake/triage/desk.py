@@ -39,7 +39,12 @@ from services.intake.case.queries.views import build_excerpt, list_transcripts
 from services.intake.case.steps.local_leads import choose_lead, find_street_office
 from services.intake.case.store import reads
 from services.intake.case.store.repository import WaitStore
-from services.intake.reference.repository import PlaceStore, load_categories_with_leads, load_street_offices
+from services.intake.reference.repository import (
+    PlaceStore,
+    load_categories_with_leads,
+    load_learned_leads,
+    load_street_offices,
+)
 from services.intake.suggestion.suggesting import MAX_SUGGESTIONS, Suggester, get_suggester
 from services.intake.triage.duplicates import find_duplicates
 from services.intake.triage.nearby import list_nearby_cases
@@ -94,6 +99,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
             case_id: ranked[0].category for case_id, ranked in suggestions.items() if ranked
         }
         similar = find_duplicates(connection, placed, now=now, likely_categories=likely)
+        learned_leads = load_learned_leads(connection)
         urgencies = {row.case_id: row.urgency for row in connection.execute(_CITY_URGENCIES, {"ids": ids})}
     items: Iterator[dict[str, Any]] = (
         _collect_item_fields(case, principal, waits.get(case.case_id))
@@ -106,7 +112,11 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
         }
         for case in page
     )
-    return TriagePage(items=tuple(TriageItem(**each) for each in items), next_cursor=next_cursor)
+    return TriagePage(
+        items=tuple(TriageItem(**each) for each in items),
+        next_cursor=next_cursor,
+        learned_leads=learned_leads,
+    )
 
 
 def _parse_order(requested: str | None, behind: TriageCursor | None) -> PageOrder:

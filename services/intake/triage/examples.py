@@ -10,7 +10,7 @@ from chassis.local_time import to_local_day
 from services.intake.case.model.states import By, State, Step
 from services.intake.reference.meanings import Meanings, index_meanings, list_meaning_keys
 from services.intake.suggestion.linear import READ_CHARACTERS
-from services.intake.suggestion.suggesting import build_samples, load_categories_in_force
+from services.intake.suggestion.suggesting import build_samples, is_suggested, load_categories_in_force
 
 _PARAMETERS = {
     "most": 20_000,
@@ -65,8 +65,9 @@ def load_department_examples(connection: Connection) -> list[tuple[str, str]]:
 
 
 def load_labels(connection: Connection) -> tuple[dict[str, str], dict[str, int]]:
-    """Return the sample words and the meanings of the categories in force."""
-    categories = load_categories_in_force(connection, to_local_day(cell_now(connection))).values()
+    """Return the sample words and the meanings of the categories that are suggested."""
+    in_force = load_categories_in_force(connection, to_local_day(cell_now(connection))).values()
+    categories = [each for each in in_force if is_suggested(each)]
     return build_samples(categories), index_meanings(categories)
 
 

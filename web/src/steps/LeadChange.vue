@@ -19,7 +19,9 @@ const isCurrentLeadDesignated = computed(() =>
 )
 const category = computed(() => categories.value.find(({ code }) => code === props.answers.category))
 const goesToStreet = computed(() => !props.answers.lead && !!category.value?.street_leads)
-const newLead = computed(() => (props.answers.lead as string) || category.value?.department)
+/** A category of the guidance centre has no lead of its own, so the present one stays. */
+const usualLead = computed(() => (category.value?.department === 'DDC' ? props.lead : category.value?.department))
+const newLead = computed(() => (props.answers.lead as string) || usualLead.value)
 </script>
 
 <template>

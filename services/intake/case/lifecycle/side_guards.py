@@ -49,7 +49,7 @@ def is_releasable(facts: GuardInput) -> bool:
     An unread report is released by its classification instead.
     """
     case = facts.case
-    if case.confidential:
+    if case.confidential or case.kept_for is KeptFor.CATEGORY:
         return False
     if case.kept_for is KeptFor.LATER_WORDS:
         return True

@@ -253,7 +253,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def lasting_audience(self) -> CaseAudience:
         """Who may read the case after the centre has read the report and released it."""
-        own = PROCEDURES[self.procedure].audience
+        own = pick_narrowest(PROCEDURES[self.procedure].audience, self.traits.audience)
         if self.is_personal_danger:
             own = pick_narrowest(own, CaseAudience.HIDDEN if self.privacy.names_post else CaseAudience.CENTRE)
         return pick_narrowest(own, self.privacy.inherited.audience)
@@ -276,7 +276,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             return UNSET
         if self.is_personal_danger:
             return KeptFor.PERSON_IN_DANGER
-        return KeptFor.READING if self.privacy.unread else KeptFor.SOURCE
+        if self.privacy.unread:
+            return KeptFor.READING
+        return KeptFor.CATEGORY if self.audience is self.traits.audience else KeptFor.SOURCE
 
     @property
     def may_accuse_unread(self) -> bool:

@@ -5,7 +5,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from contracts.categories import Traits
-from contracts.procedures import PROCEDURES, pick_narrowest
+from contracts.procedures import pick_narrowest
 from services.intake.case.model.case import Case
 from services.intake.case.model.values import Classification
 from services.intake.reference.values import Category
@@ -47,5 +47,4 @@ def keep_traits(case: Case, category: Category) -> Category:
 
 
 def _is_narrower(one: Traits, other: Traits) -> bool:
-    own, wider = (PROCEDURES[each.procedure].audience for each in (one, other))
-    return pick_narrowest(own, wider) is not wider
+    return pick_narrowest(one.audience, other.audience) is not other.audience

@@ -14,6 +14,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.danger import Alarm, Danger
 from services.intake.case.model.states import UNRESOLVED, State, Step
 from services.intake.case.steps.classification import classify_by_rule
+from services.intake.case.steps.local_leads import lacks_lead
 from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Category
 
@@ -95,7 +96,7 @@ def can_be_dispatched(case: Case) -> bool:
 
 def dispatch_if_possible(outcome: Outcome, category: Category | None, *, now: datetime) -> Outcome:
     """After a step, classify the case by rule if it is waiting to be classified."""
-    if category is None or not can_be_dispatched(outcome.case):
+    if category is None or not can_be_dispatched(outcome.case) or lacks_lead(outcome.case, category):
         return outcome
     return chain_step(outcome, lambda case: classify_by_rule(case, category, now=now))
 

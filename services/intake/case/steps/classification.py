@@ -17,7 +17,7 @@ from services.intake.case.model.case import Case
 from services.intake.case.model.categorising import copy_category, is_category_of, keep_traits
 from services.intake.case.model.errors import PrivateCategory
 from services.intake.case.model.states import UNRESOLVED, By, Step
-from services.intake.case.steps.local_leads import choose_lead
+from services.intake.case.steps.local_leads import choose_lead, lacks_lead
 from services.intake.case.steps.screening import mark_as_read
 from services.intake.reference.values import Category
 from services.refusals import DepartmentAccused
@@ -87,8 +87,12 @@ def apply_classification(
     assert category is not None, "a classification without a known category is refused"
     if actor.by is By.RULE:
         category = keep_traits(case, category)
+    if actor.by is not By.RULE and not (lead or category.learned_lead) and lacks_lead(case, category):
+        raise Invalid("this category has no lead yet; choose one", field="lead")
     chosen = lead or choose_lead(case, category)
     is_local = any(each.code == chosen for each in category.local_leads)
+    # The first lead of a category is no ruling between departments, so it may return the order.
+    is_usual = is_local or (category.is_unassigned and category.learned_lead in {None, chosen})
     _check_departments(case, category, chosen, co_handlers, by=actor.by)
     by_whom = Classifier.RULE if actor.by is By.RULE else Classifier.DISPATCHER
     changes = _compute_category_changes(case, category)
@@ -102,7 +106,7 @@ def apply_classification(
         event_fields={
             "lead": chosen,
             "co_handlers": co_handlers,
-            "designated": lead is not None and actor.by is not By.RULE and not is_local,
+            "designated": lead is not None and actor.by is not By.RULE and not is_usual,
             "by": by_whom,
             "due_on": due_on or _get_review_due(case),
         },
@@ -149,7 +153,8 @@ def _apply_correction(
 ) -> Outcome:
     """Change the category. The departments change when dispatch reports that it has offered the order."""
     category = choice.category
-    own = category.department if category is not None and case.state in UNRESOLVED else case.work.lead
+    is_led = category is not None and not category.is_unassigned and case.state in UNRESOLVED
+    own = category.department if category and is_led else case.work.lead
     chosen = lead or own or ""
     helpers = (
         tuple(each for each in case.work.co_handlers if each != chosen)

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterable
 
+from contracts.procedures import GUIDANCE_CENTRE
 from contracts.registry.remits import RemitKind
 from services.intake.case.model.case import Case
 from services.intake.case.steps.reaching import complains_about
@@ -42,7 +43,13 @@ def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> 
             return local.code
         if is_blamed(local, _list_texts(case)) and not case.danger.is_active:
             return local.remit.supervisor
-    return usual or category.department
+    return usual or category.learned_lead or category.department
+
+
+def lacks_lead(case: Case, category: Category) -> bool:
+    """Return whether neither category nor place says who leads a case. A danger is never held up for that."""
+    is_open = category.is_unassigned and not case.danger.is_active
+    return is_open and choose_lead(case, category, usual=GUIDANCE_CENTRE) == GUIDANCE_CENTRE
 
 
 def may_lead(local: LocalLead, case: Case, category: Category) -> bool:

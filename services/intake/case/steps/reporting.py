@@ -34,6 +34,7 @@ from services.intake.case.model.states import By, State, Step
 from services.intake.case.model.values import Interests, Stage
 from services.intake.case.steps import alarms, complaints, guests, screening
 from services.intake.case.steps.classification import classify_by_rule, waits_for_dispatcher
+from services.intake.case.steps.local_leads import lacks_lead
 from services.intake.case.steps.placing import compute_place
 from services.intake.recognition.recogniser import Recognition
 from services.intake.reference.values import Area, Category
@@ -132,6 +133,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
         command.category is None
         or waits_for_dispatcher(outcome.case)
         or _lacks_place(case)
+        or (category is not None and lacks_lead(case, category))
         or (case.danger.is_active and category is None)
     ):
         return outcome
@@ -240,7 +242,7 @@ def create_from_resolution(fact: ResolutionCertified, context: ReportContext, *,
         **({} if context.category is None else {"category": fact.category}),
     }
     outcome = record_report(case, row, account=fact.owner_id, evidence=(), detail=detail, now=now)
-    if context.category is None:
+    if context.category is None or (not fact.lead and lacks_lead(case, context.category)):
         return outcome
     return chain_step(
         outcome,

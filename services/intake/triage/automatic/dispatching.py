@@ -83,7 +83,13 @@ def _decide(case: Case, uow: UnitOfWork, *, suggester: Suggester, percent: int) 
     # The suggester's reference data can be some seconds old.
     department = uow.store(DepartmentStore).get(lead)
     category = find_category(uow, suggester.find_fitting_category(case.report.typed_text, lead=lead))
-    if category is None or department is None or department.removed or department.remit:
+    if (
+        category is None
+        or category.is_unassigned
+        or department is None
+        or department.removed
+        or department.remit
+    ):
         return None
     has_changed = category.traits.meaning != suggester.get_meaning(category.code)
     if has_changed or find_duplicates(uow.connection, [case], now=uow.now)[case.case_id]:

@@ -13,6 +13,7 @@ FLAG_PROCEDURES: Mapping[Flag, Procedure] = {
     Flag.PUBLISHABLE: Procedure.REPAIR,
     Flag.OUTAGE: Procedure.REPAIR,
     Flag.WRITTEN: Procedure.REPAIR,
+    Flag.PERSONAL: Procedure.REPAIR,
     Flag.CATALOGUE: Procedure.APPLICATION,
     Flag.ENQUIRY: Procedure.APPLICATION,
     Flag.BACKLOG: Procedure.PETITION,

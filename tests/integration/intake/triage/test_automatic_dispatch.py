@@ -124,6 +124,16 @@ def test_a_report_that_needs_a_person_stays_at_the_desk(intake, fields):
     assert (dispatched(intake), len(triage(intake))) == ({}, 1)
 
 
+def test_a_category_that_leaves_its_lead_to_the_dispatcher_is_skipped(intake, monkeypatch):
+    monkeypatch.setattr(suggesting, "READ_AGAIN_S", 0.0)
+    _, sample = next(categories())
+    roofs = redefine(sample, code="0399", department="DDC", name_zh="屋顶漏雨")
+    intake.tell("registry", ("category:0399", roofs))
+    switch(intake)
+    report(intake)
+    assert (dispatched(intake), len(triage(intake))) == ({}, 1)
+
+
 def test_a_code_that_has_just_got_another_meaning_is_given_to_no_report(intake, monkeypatch):
     monkeypatch.setattr(suggesting, "READ_AGAIN_S", 3600.0)
     switch(intake)

@@ -44,7 +44,9 @@ def list_open(database):
 
 
 def test_a_sheet_that_takes_our_codes_leaves_every_danger_a_rescuer(registry):
-    done = run(registry, SHEET, categories=CategoryChoices(close_replaced=True, close_rest=True))
+    done = run(
+        registry, SHEET, categories=CategoryChoices(purposes={Purpose.GAS_LEAK: "711"}, close_rest=True)
+    )
     assert done.refusal is None
     assert "0491" not in {each.code for each in done.outcome.others}
     redefined = [
@@ -56,7 +58,7 @@ def test_a_sheet_that_takes_our_codes_leaves_every_danger_a_rescuer(registry):
     assert set(REQUIRED_PURPOSES) <= set(serving)
     assert (serving[Purpose.GAS_LEAK].code, serving[Purpose.GAS_LEAK].department) == ("711", "RQS")
     assert (serving[Purpose.LIFT_RESCUE].code, serving[Purpose.FIRE].parent) == ("S-0304", "S-04")
-    assert serving[Purpose.STAFF_COMPLAINT].code == "811"
+    assert serving[Purpose.STAFF_COMPLAINT].code == "0702"
     assert (found["0402"].department, found["0402"].limit, found["0402"].traits.meaning) == ("WTJ", "3wd", 2)
     assert found["721"].street_leads
     assert "0101" not in found
@@ -66,7 +68,6 @@ def test_a_sheet_that_takes_our_codes_leaves_every_danger_a_rescuer(registry):
 def test_the_same_sheet_again_changes_nothing_and_keeps_what_was_chosen(registry):
     chosen = CategoryChoices(
         items={"7": CategoryChoice(limit="7天"), "711": CategoryChoice(limit="1h")},
-        purposes={Purpose.GAS_LEAK: ""},
     )
     assert run(registry, SHEET, categories=chosen).outcome.changed > 0
     assert run(registry, SHEET).outcome.changed == 0

@@ -5,10 +5,10 @@ from datetime import date
 import pytest
 
 from chassis.tables.reader import read
-from contracts.categories import Flag, Purpose
-from contracts.procedures import Procedure
+from contracts.categories import Flag, Purpose, Traits
+from contracts.procedures import AUDIENCES, Procedure
 from contracts.registry.views.category_sheets import CategoryChoice, CategoryChoices
-from contracts.vocabulary import Kind, Urgency
+from contracts.vocabulary import Kind, Role, Urgency
 from services.registry.places.reference.category_sheets.columns import LAYOUT
 from services.registry.places.reference.category_sheets.plan import plan_sheet
 from services.registry.places.reference.errors import InvalidReference
@@ -41,6 +41,7 @@ def by_name(text, **choices):
             "21甲 21-01乙 21-02丙 22丁 22-01戊",
         ),
         ('大类代码,大类,小类代码,小类\n21.0,甲,"=""2101""",乙\n', "21甲 2101乙"),
+        ("一级,二级,三级\n甲,乙,丙\n甲,丁,/\n戊,,\n", "K01甲 K01-01乙 K01-01-01丙 K01-02丁 K02戊 K02-01戊"),
         ("编号,一级,二级\nA1.1,甲,乙\n填表人：某某\n", "K01甲 A1-1乙"),
         (
             "类型,大类代码,大类,小类代码,小类\n部件,31,甲,5,乙\n事件,31,丙,6,丁\n",
@@ -75,30 +76,29 @@ def test_a_number_with_two_names_is_shown_and_can_be_settled():
 
 
 @pytest.mark.parametrize(
-    ("group", "name", "procedure", "resembles", "is_publishable"),
+    ("group", "name", "procedure", "flags"),
     [
-        ("设施", "路灯不亮", Procedure.REPAIR, "0202", True),
-        ("设施", "无人机低飞", Procedure.REPAIR, None, False),
-        ("治安", "麻将馆赌博", Procedure.REPAIR, "0505", False),
-        ("市容", "涉黄小广告", Procedure.REPAIR, "0102", False),
-        ("交通", "公交车晚点", Procedure.REPAIR, "0283", False),
-        ("干部作风", "迟到早退", Procedure.COMPLAINT, "0702", False),
-        ("其他", "失职渎职", Procedure.COMPLAINT, "0702", False),
-        ("民事", "宅基地争议", Procedure.DISPUTE, None, False),
-        ("民政", "高龄津贴", Procedure.APPLICATION, "0804", False),
-        ("民政", "骗取补贴", Procedure.REPAIR, None, False),
-        ("信访", "重复来信", Procedure.PETITION, None, False),
+        ("设施", "路灯故障", Procedure.REPAIR, ()),
+        ("干部作风", "迟到早退", Procedure.COMPLAINT, (Flag.COUNTED_AS_PETITION,)),
+        ("民事", "宅基地争议", Procedure.DISPUTE, (Flag.COUNTED_AS_DISPUTE,)),
+        ("信访", "重复来信", Procedure.PETITION, (Flag.COUNTED_AS_PETITION,)),
+        ("民政", "高龄津贴申请", Procedure.REPAIR, (Flag.PERSONAL,)),
+        ("民政", "殡葬服务", Procedure.REPAIR, ()),
     ],
 )
-def test_names_give_a_proposal_that_errs_on_the_private_side(
-    group, name, procedure, resembles, is_publishable
-):
-    traits = by_name(f"大类,小类\n{group},{name}\n")[name].traits
-    assert (traits.procedure, traits.resembles, traits.has(Flag.PUBLISHABLE)) == (
-        procedure,
-        resembles,
-        is_publishable,
-    )
+def test_names_only_narrow_the_readers(group, name, procedure, flags):
+    found = by_name(f"大类,小类\n{group},{name}\n")[name]
+    assert (found.traits, found.unassigned) == (Traits(procedure=procedure, flags=flags), True)
+
+
+def test_a_person_may_give_a_personal_category_back_to_grid_workers():
+    found = by_name("大类,小类编号,小类\n甲,5,流浪犬救助\n", items={"5": CategoryChoice(personal=False)})
+    assert found["流浪犬救助"].traits == Traits()
+
+
+def test_a_category_that_is_chosen_for_watch_alarms_is_read_by_grid_workers():
+    found = by_name("大类,小类编号,小类\n甲,5,独居老人\n", purposes={Purpose.WATCH_ALARM: "5"})
+    assert not found["独居老人"].traits.has(Flag.PERSONAL)
 
 
 def test_a_choice_for_a_group_yields_to_the_sheet_and_to_a_choice_for_one_row():
@@ -114,13 +114,14 @@ def test_a_choice_for_a_group_neither_publishes_a_tip_nor_gives_a_complaint_to_t
     text = "大类编号,大类,小类\n9,甲,疑似吸毒\n,,工作作风\n,,围挡破损\n"
     found = by_name(text, items={"9": CategoryChoice(publishable=True, lead="street", resembles="0101")})
     shown = [(each.traits.has(Flag.PUBLISHABLE), each.lead) for each in found.values() if each.traits]
-    assert shown == [(False, "street"), (False, "XFJ"), (True, "street")]
+    assert shown == [(False, "street"), (False, "DDC"), (True, "street")]
     assert found["工作作风"].traits.procedure is Procedure.COMPLAINT
 
 
 def test_a_category_that_is_chosen_to_rescue_becomes_urgent():
     found = by_name("大类,小类编号,小类\n甲,5,消防警情\n", purposes={Purpose.FIRE: "5"})["消防警情"]
     assert (found.traits.purposes, found.urgency, found.limit) == ((Purpose.FIRE,), Urgency.URGENT, "2h")
+    assert found.lead == "XFD"
 
 
 def test_a_lead_that_is_not_on_record_is_asked_for_or_refused():
@@ -138,9 +139,39 @@ def write_list(*rows):
     return "\n".join(["大类,小类", *rows, *(f"组{number % 5},事{number}" for number in range(40))])
 
 
-def test_a_whole_list_closes_only_the_built_in_categories_that_it_replaces():
-    assert [each.name_zh for each in plan(write_list("照明,路灯熄灭")).preview.closed] == ["路灯故障"]
-    assert plan("大类,小类\n照明,路灯熄灭").preview.closed == ()
+def test_every_default_changes_no_rescuer_publishes_nothing_and_keeps_private_matters_from_grid_workers():
+    alike = (
+        "应急,应急救援包",
+        "消防,火灾事故调查",
+        "燃气,燃气泄漏",
+        "照明,路灯故障",
+        "民政,低保",
+        "纪检,干部作风",
+    )
+    found = plan(write_list(*alike))
+    after = OURS | {each.code: each for each in found.categories}
+    own = {each.name_zh: each.traits for each in found.preview.items if each.traits}
+    assert {code: after[code] for code, each in OURS.items() if not each.is_group}.items() <= OURS.items()
+    assert not any(each.purposes or each.procedure is Procedure.APPLICATION for each in own.values())
+    assert not any(each.has(Flag.PUBLISHABLE) or each.has(Flag.OUTAGE) for each in own.values())
+    unread = [name for name, each in own.items() if Role.GRID_WORKER not in AUDIENCES[each.audience].reads]
+    assert unread == ["低保", "干部作风"]
+
+
+def test_a_similar_name_under_a_built_in_code_does_not_become_the_rescuer():
+    preview = plan("大类编号,大类,小类编号,小类\n04,公共安全,0402,燃气泄漏宣传\n").preview
+    assert [each.code for each in preview.purposes if each.purpose is Purpose.GAS_LEAK] == ["S-0402"]
+
+
+def test_a_built_in_category_is_closed_when_a_person_replaces_it():
+    text = "大类,小类编号,小类\n甲,5,低保申请\n甲,6,干部问题\n甲,7,景观灯\n"
+    items = {"5": CategoryChoice(resembles="0801"), "7": CategoryChoice(resembles="0202")}
+    preview = plan(text, items=items, purposes={Purpose.STAFF_COMPLAINT: "6"}).preview
+    assert [each.code for each in preview.closed] == ["0702", "0801"]
+    assert [(each.traits.procedure, each.lead) for each in preview.items[1:3]] == [
+        (Procedure.APPLICATION, "MZJ"),
+        (Procedure.COMPLAINT, "XFJ"),
+    ]
 
 
 def test_closing_the_rest_leaves_every_procedure_a_category():
@@ -153,41 +184,7 @@ def test_the_built_in_groups_that_stay_are_gathered_once():
     after = OURS | {each.code: each for each in plan(write_list()).categories}
     tops = {each.name_zh for each in after.values() if each.parent is None and each.valid_to is None}
     assert tops == {"其他事项", *(f"组{number}" for number in range(5))}
-    for choices in ({}, {"close_replaced": True}):
-        assert all(after[each.code] == each for each in plan(write_list(), after, **choices).categories)
-
-
-@pytest.mark.parametrize(
-    ("group", "name", "lead", "limit"),
-    [
-        ("生态环保", "厂房噪音", "STJ", "5wd"),
-        ("劳动监察", "超时加班", "RSJ", "5wd"),
-        ("教育和医疗", "教师补课", "JYJ", "5wd"),
-        ("教育和医疗", "排队太久", "DDC", "5wd"),
-        ("城管", "供水爆管抢修", "GSS", "24h"),
-        ("行政审批", "材料繁多", "XSJ", "5wd"),
-    ],
-)
-def test_a_lead_follows_the_subject_and_a_limit_comes_only_with_its_lead(group, name, lead, limit):
-    found = by_name(f"大类,小类\n{group},{name}\n")[name]
-    assert (found.lead, found.limit, found.lead_guessed, found.unassigned) == (
-        lead,
-        limit,
-        True,
-        lead == "DDC",
-    )
-
-
-@pytest.mark.parametrize(("agreeing", "task"), [(1, ("DDC", "5wd")), (3, ("GAF", "1wd"))])
-def test_a_group_passes_on_a_lead_only_if_several_members_agree(agreeing, task):
-    rows = [f"甲,{name}" for name in ("停车堵路", "路边乱停车", "夜间停车堵路")[:agreeing]]
-    found = by_name("\n".join(["大类,小类", *rows, "甲,乙"]))["乙"]
-    assert (found.lead, found.limit) == task
-
-
-def test_a_lead_that_is_stated_is_no_guess():
-    found = by_name("大类,小类,责任单位\n甲,乙,区社会服务管理指导中心\n")["乙"]
-    assert (found.lead, found.lead_guessed, found.unassigned) == ("DDC", False, False)
+    assert all(after[each.code] == each for each in plan(write_list(), after).categories)
 
 
 def test_a_sheet_says_which_categories_are_answered_in_writing():

@@ -1,13 +1,21 @@
 <script setup lang="ts">
+import type { Suggestion } from '../../api/types'
 import KeyCap from '../../ui/KeyCap.vue'
 import { named } from '../../words/words'
 import type { Choices } from './choices'
+import { findUsualLead } from './leads'
 import { useTriage } from './state'
 import { t } from './words'
 
 /** The buttons of the bar that decide the open report, or the ticked ones. */
 defineProps<{ choices: Choices }>()
 const { queue, decisions } = useTriage()
+
+function describeLead({ category, lead }: Suggestion): string {
+  const usual = findUsualLead({ code: category, department: lead }, undefined, queue.page?.learned_leads)
+  const name = decisions.lead?.name ?? (usual && named(queue.names, usual))
+  return name ? t.goesTo(name) : t.noLead
+}
 </script>
 
 <template>
@@ -24,7 +32,7 @@ const { queue, decisions } = useTriage()
     >
       <span>
         {{ named(queue.names, suggestion.category) }}
-        <small>{{ t.goesTo(decisions.lead?.name ?? named(queue.names, suggestion.lead)) }}</small>
+        <small>{{ describeLead(suggestion) }}</small>
       </span>
       <KeyCap :of="`${index + 1}`" />
     </button>

@@ -18,15 +18,17 @@ import RefusalForm from './RefusalForm.vue'
 import { useTriage } from './state'
 import { t } from './words'
 
-/** The dialogs of a report's decisions. The model names the open one. */
-defineProps<{ view: CaseView | undefined }>()
+/** The dialogs of a report's decisions. The model names the open one; `leadless` is a category that waits for a lead. */
+const { leadless } = defineProps<{ view: CaseView | undefined; leadless: string }>()
 const dialog = defineModel<DialogName | null>({ required: true })
 const emit = defineEmits<{ classify: [category: string] }>()
 const { queue, decisions, merge } = useTriage()
 
 const departments = useQuery(() => '/reference/departments').data
 const firstTarget = computed(() => decisions.targets[0])
-const leads = computed(() => leadOptions(departments.value?.items ?? [], firstTarget.value?.departments ?? []))
+const leads = computed(() =>
+  leadOptions(departments.value?.items ?? [], firstTarget.value?.departments ?? [], !leadless),
+)
 
 const close = () => (dialog.value = null)
 const sheetProps = (name: DialogName) => ({ modelValue: dialog.value === name, 'onUpdate:modelValue': close })
@@ -37,8 +39,9 @@ function classify(category: string) {
 }
 
 function setLead(option: { key: string; name: string }) {
-  close()
   decisions.lead = option.key ? option : undefined
+  if (leadless) classify(leadless)
+  else close()
 }
 
 function refuse(body: RefuseCase) {
@@ -68,6 +71,7 @@ function finishSplit() {
     <CategoryFinder :label="t.category" :departments="departments?.items ?? []" @chosen="classify" />
   </Sheet>
   <Sheet v-bind="sheetProps('lead')" :title="t.chooseLead">
+    <p v-if="leadless">{{ t.askLead }}</p>
     <Finder :items="leads" :label="tableWords.columns.department" @chosen="setLead" />
   </Sheet>
   <Sheet v-bind="sheetProps('refusal')" :title="t.refuse"><RefusalForm @refuse="refuse" /></Sheet>

@@ -23,6 +23,7 @@ import DecisionButtons from './DecisionButtons.vue'
 import { caseDetails, prefetchDetails } from './details'
 import { useHandling } from './handling'
 import HandlingChoice from './HandlingChoice.vue'
+import { findUsualLead } from './leads'
 import SimilarCases from './SimilarCases.vue'
 import { useTriage } from './state'
 import { t } from './words'
@@ -69,6 +70,8 @@ watch(
 )
 
 const confidentiality = ref<InstanceType<typeof ConfidentialityPanel>>()
+/** The category for which the dispatcher is being asked for a lead. */
+const leadless = ref('')
 
 /**
  * Classify the open or ticked reports, and accept the open one's transcript. A single confidential one may first need a
@@ -77,9 +80,15 @@ const confidentiality = ref<InstanceType<typeof ConfidentialityPanel>>()
 function classify(code: string) {
   const category = categories.value.find(item => item.code === code)
   const { lead, targets } = decisions
+  const usual = category && findUsualLead(category, targets[0], queue.page?.learned_leads)
+  if (category?.department && !lead && !usual && !category.street_leads) {
+    leadless.value = code
+    return choices.openDialog('lead')
+  }
   const written = handling.chosen
   const body = { category: code, ...(lead && { lead: lead.key }), ...(written !== undefined && { written }) }
-  const summary = [nameOf(category) || code, lead && t.goesTo(lead.name)].filter(Boolean).join(' · ')
+  const leadName = lead?.name ?? (usual && usual === queue.page?.learned_leads?.[code] && named(queue.names, usual))
+  const summary = [nameOf(category) || code, leadName && t.goesTo(leadName)].filter(Boolean).join(' · ')
   const send = (reports: TriageItem[], heard = '') =>
     decisions.decide('classification', body, t.done.classification(summary), reports, heard ? { heard } : {})
 
@@ -93,6 +102,10 @@ function classify(code: string) {
   } else send(targets, hearing.value?.words())
 }
 const choices = useChoices(() => view.value, classify)
+watch(
+  () => choices.dialog,
+  name => name === 'lead' || (leadless.value = ''),
+)
 const handling = useHandling(() => choices.suggestions[0]?.category)
 </script>
 
@@ -155,7 +168,7 @@ const handling = useHandling(() => choices.suggestions[0]?.category)
         <ActionBar :label="t.choose"><DecisionButtons :choices="choices" /></ActionBar>
       </template>
     </PageLayout>
-    <DecisionDialogs v-model="choices.dialog" :view="view" @classify="classify" />
+    <DecisionDialogs :leadless="leadless" v-model="choices.dialog" :view="view" @classify="classify" />
   </section>
 </template>
 

@@ -1,3 +1,4 @@
+import type { CategoryView, TriageItem } from '../../api/types'
 import { toDepartmentItems } from '../../pickers/items'
 import type { FinderItem } from '../../ui/finder/item'
 import { t } from './words'
@@ -10,14 +11,31 @@ interface Department {
   number?: string
 }
 
-/** List the options for the lead: the `likely` departments, the category's default, then the rest. */
-export function leadOptions(departments: readonly Department[], likely: readonly string[]): FinderItem[] {
+/** A category that the guidance centre leads leaves the lead to the dispatcher. */
+const CENTRE = 'DDC'
+
+/** Return who would lead a report of a category, or nothing if the dispatcher has to say. */
+export function findUsualLead(
+  category: Pick<CategoryView, 'code' | 'department'>,
+  report: Pick<TriageItem, 'suggestions'> | undefined,
+  learned: Record<string, string> = {},
+): string | undefined {
+  const lead = report?.suggestions?.find(each => each.category === category.code)?.lead ?? category.department
+  return lead && lead !== CENTRE ? lead : learned[category.code]
+}
+
+/** List the options for the lead: the `likely` departments, the category's default if it `hasUsual`, then the rest. */
+export function leadOptions(
+  departments: readonly Department[],
+  likely: readonly string[],
+  hasUsual = true,
+): FinderItem[] {
   const all = toDepartmentItems(departments.filter(each => !each.removed))
   return [
     ...likely
       .flatMap(code => all.filter(({ key }) => key === code))
       .map(each => ({ ...each, hint: `${each.hint} ${t.likelyLead}`.trim() })),
-    { key: '', name: t.usualLead, hint: '' },
+    ...(hasUsual ? [{ key: '', name: t.usualLead, hint: '' }] : []),
     ...all.filter(({ key }) => !likely.includes(key)),
   ]
 }

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from chassis.tables.reader import Table
 from chassis.yielding import iter_yielding
 from contracts.categories import Purpose
+from contracts.procedures import GUIDANCE_CENTRE, Procedure
 from contracts.registry.views.category_sheets import (
     STREET_OFFICE,
     CategoryChoices,
@@ -24,10 +25,8 @@ from services.registry.places.reference.category_sheets.leads import find_leads
 from services.registry.places.reference.category_sheets.numbering import assign_codes
 from services.registry.places.reference.category_sheets.proposals import Proposal, Proposer, Setting
 from services.registry.places.reference.category_sheets.reading import Entry, read_entries
-from services.registry.places.reference.category_sheets.resemblance import Matcher
 from services.registry.places.reference.errors import InvalidRows
 from services.registry.places.standard_categories import load_standard_categories
-from services.sample_words import load_sample_words
 
 # A sheet is a whole list if it brings so many new categories, in so many groups.
 _WHOLE_CATEGORIES, _WHOLE_GROUPS = 30, 5
@@ -66,18 +65,14 @@ def plan_sheet(
     InvalidRows.raise_any(faults)
     standard = load_standard_categories()
     models = {code: each for code, each in standard.items() if not each.is_group}
-    matcher = Matcher({code: each.name_zh for code, each in models.items()}, load_sample_words())
-    may_lead = {each.code: each.name_zh for each in departments if not each.removed and not each.is_local}
-    proposer = Proposer(entries, Setting(on, known, models, matcher, may_lead, leads, choices.items))
+    may_lead = {each.code for each in departments if not each.removed and not each.is_local}
+    proposer = Proposer(Setting(on, known, models, may_lead, leads, replacing.list_choices(choices, models)))
     proposals = {each.code: proposer.propose(each) for each in iter_yielding(entries)}
-    holders = replacing.choose_holders(proposals, known, standard, choices.purposes)
+    holders = replacing.choose_holders(proposals, choices.purposes)
     listed = {code: replacing.give_purposes(each, holders, standard) for code, each in proposals.items()}
-    is_whole = _is_whole(entries, proposals)
-    closes = is_whole if choices.close_replaced is None else choices.close_replaced
-    closes_rest = closes and choices.close_rest
-    replaced = replacing.find_replaced(listed, proposals, known, standard, with_rest=closes_rest)
-    others = replacing.plan_others(listed, known, standard, closing=replaced if closes else (), on=on)
-    if is_whole or closes:
+    replaced = replacing.find_replaced(listed, proposals, known, standard, with_rest=choices.close_rest)
+    others = replacing.plan_others(listed, known, standard, closing=replaced, on=on)
+    if choices.close_rest or _is_whole(entries, proposals):
         others = replacing.gather(others, listed, standard, on=on)
     built_in = [
         each
@@ -89,7 +84,12 @@ def plan_sheet(
             _show(each, proposals[each.code], listed[each.code], known.get(each.code)) for each in entries
         ),
         purposes=tuple(_iter_holders(listed, others, known)),
-        close_replaced=closes,
+        applications=tuple(
+            _name(models[each.traits.resembles])
+            for each in known.values()
+            if each.traits.procedure is Procedure.APPLICATION and each.traits.resembles in models
+            if each.valid_to is None and not each.traits.purposes and replacing.is_built_in(each, standard)
+        ),
         closed=tuple(_name(each) for each in built_in if each.valid_to and _was_open(each, known)),
         kept=tuple(_name(each, others.moved_from.get(each.code)) for each in built_in if not each.valid_to),
         standard=tuple(map(_name, models.values())),
@@ -129,8 +129,7 @@ def _show(entry: Entry, proposal: Proposal, category: Category, before: Category
         lead=_get_lead(category),
         traits=None if category.is_group else category.traits,
         proposed=proposal.open,
-        lead_guessed=proposal.is_new and not category.is_group and "lead" not in proposal.given,
-        unassigned=proposal.is_unassigned,
+        unassigned=_get_lead(category) == GUIDANCE_CENTRE,
     )
 
 

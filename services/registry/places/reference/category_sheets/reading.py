@@ -21,6 +21,7 @@ from services.registry.places.reference.tables import normalise_limit
 MAX_NAME_LENGTH = 120
 _MAX_LEVELS = 3
 _AS_ABOVE = ("同上", "〃", '"', "”")
+_NOTHING = ("-", "--", "—", "——", "/", "无")
 _REMARK = re.compile(r"(填[表报]|制表|审核|联系|负责|单位|日期|电话|备?注|说明).{0,6}:|[总合小共]计|共\d+")
 _NUMBER = re.compile(r"[A-Za-z0-9][A-Za-z0-9-]{0,31}")
 _LIMIT = re.compile(r"[1-9]\d{0,2}(h|wh|wd|d)")
@@ -116,6 +117,9 @@ def read_entries(table: Table) -> tuple[list[Entry], list[ReferenceDataError]]:
             entry.stated = entry.stated.fill(_read_task(line, path, unit))
         except ReferenceDataError as fault:
             faults.append(fault)
+    for top in [each for each in entries.values() if each.parent is None and not each.children]:
+        # The tree has no category on its first level, so a group without members gets one of its own name.
+        top.children.append(Entry(top, None, top.row, top.names))
     return [each for top in entries.values() if top.parent is None for each in top.walk()], faults
 
 
@@ -160,7 +164,7 @@ def _list_levels(table: Table, lines: Sequence[Line]) -> list[str]:
 def _read_path(line: Line, levels: Sequence[str], *, above: _Path, repeating: set[str]) -> _Path:
     """Return a row's levels, with its empty cells filled from the row above. Raises: ReferenceDataError."""
     row = f"row {line.number}"
-    filled = [each for each in levels if line.text(each) or line.text(f"{each}_number")]
+    filled = [each for each in levels if {line.text(each), line.text(f"{each}_number")} - {None, *_NOTHING}]
     if not filled:
         raise ReferenceDataError(row, "category_unnamed")
     path: _Path = {}
@@ -185,7 +189,7 @@ def _read_path(line: Line, levels: Sequence[str], *, above: _Path, repeating: se
 
 def _read_name(line: Line, column: str) -> str | None:
     text = line.text(column)
-    if text is None or text in _AS_ABOVE:
+    if text is None or text in (*_AS_ABOVE, *_NOTHING):
         return None
     name = normalise_name(html.unescape(text))
     if not 0 < len(name) <= MAX_NAME_LENGTH or not name.isprintable():
@@ -195,7 +199,7 @@ def _read_name(line: Line, column: str) -> str | None:
 
 def _read_number(line: Line, column: str) -> str | None:
     cell = line.cells.get(column)
-    if cell is None or cell.text in _AS_ABOVE:
+    if cell is None or cell.text in (*_AS_ABOVE, *_NOTHING):
         return None
     text = unwrap_number(cell.text)
     number = re.sub(r"[._/]", "-", text).rstrip("-")

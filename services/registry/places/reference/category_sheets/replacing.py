@@ -7,22 +7,15 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from contracts.categories import DANGERS, Purpose, Traits
-from contracts.procedures import Procedure
+from contracts.categories import DANGERS, OTHER_MATTERS, Purpose, Traits
+from contracts.registry.views.category_sheets import CategoryChoice, CategoryChoices
 from contracts.vocabulary import Urgency
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference.category_sheets.proposals import Proposal
-from services.registry.places.reference.category_sheets.resemblance import (
-    guess_purposes,
-    is_renamed,
-    shares_subject,
-)
 
 # A built-in category whose code the district needs continues under this prefix.
 _MOVED = "S-"
-# The group that gathers the built-in groups beside a district's whole list. Pickers show it last.
-_REST = "S-OTHER"
 _URGENT = (*DANGERS, Purpose.WATCH_ALARM)
 
 
@@ -41,34 +34,22 @@ def is_built_in(category: Category, standard: Mapping[str, Category]) -> bool:
     return like.name_zh == category.name_zh or category.traits.resembles == like.code
 
 
-def choose_holders(
-    listed: Mapping[str, Proposal],
-    known: Mapping[str, Category],
-    standard: Mapping[str, Category],
-    chosen: Mapping[Purpose, str],
-) -> dict[Purpose, str]:
-    """Return the listed category that takes or keeps each purpose. An empty choice leaves it where it is.
-
-    Raises: ReferenceDataError.
-    """
-    serving = {
-        purpose: each for each in known.values() if each.valid_to is None for purpose in each.traits.purposes
-    }
-    leaves = {code: each for code, each in listed.items() if not each.category.is_group}
-    found = {purpose: code for code, each in leaves.items() for purpose in each.category.traits.purposes}
-    for code, (category, is_new, *_) in leaves.items():
-        for purpose in guess_purposes(category.name_zh) if is_new else ():
-            is_vacant = purpose not in serving or is_built_in(serving[purpose], standard)
-            is_quick = category.urgency is Urgency.URGENT and not category.street_leads
-            fits = category.traits.procedure is _find_model(purpose, standard).traits.procedure
-            if is_vacant and fits and (purpose not in _URGENT or is_quick) and chosen.get(purpose) != "":
-                found.setdefault(purpose, code)
-    for purpose, code in chosen.items():
-        if code and code not in leaves:
-            raise ReferenceDataError(code, "not_in_sheet")
-        if code:
-            found[purpose] = code
+def list_choices(choices: CategoryChoices, standard: Mapping[str, Category]) -> dict[str, CategoryChoice]:
+    """Return the choices by code. A category that is given a purpose resembles the standard one for it."""
+    found = dict(choices.items)
+    for purpose, code in choices.purposes.items():
+        own, model = found.get(code, CategoryChoice()), _find_model(purpose, standard)
+        found[code] = replace(own, resembles=own.resembles or model.code)
     return found
+
+
+def choose_holders(listed: Mapping[str, Proposal], chosen: Mapping[Purpose, str]) -> dict[Purpose, str]:
+    """Return the listed category that keeps each purpose, or is chosen for it. Raises: ReferenceDataError."""
+    leaves = {code: each.category for code, each in listed.items() if not each.category.is_group}
+    if unknown := [code for code in chosen.values() if code and code not in leaves]:
+        raise ReferenceDataError(unknown[0], "not_in_sheet")
+    kept = {purpose: code for code, each in leaves.items() for purpose in each.traits.purposes}
+    return kept | {purpose: code for purpose, code in chosen.items() if code}
 
 
 def give_purposes(
@@ -92,31 +73,26 @@ def find_replaced(
     *,
     with_rest: bool,
 ) -> set[str]:
-    """Return the codes of the built-in categories that listed ones replace; `with_rest`, the others too.
+    """Return the codes of the built-in categories that a person has replaced; `with_rest`, the others too.
 
-    One stays while it has a purpose that no listed one takes, if it is a service to apply for that the sheet
-    does not name, or if the sheet has no category with its procedure.
+    One with a purpose, for complaints or for applications stays until it is replaced, and so does one whose
+    procedure the sheet lacks.
     """
     leaves = [each for each in listed.values() if not each.is_group]
     taken = {purpose for each in leaves for purpose in each.traits.purposes}
+    chosen = [each.traits for each in leaves if "resembles" in proposals[each.code].given]
 
-    def is_replaced(old: Category) -> bool:
-        peers = [each for each in leaves if each.traits.procedure is old.traits.procedure]
-        if not peers or not taken.issuperset(old.traits.purposes):
-            return False
-        kin = [
-            each for each in peers if old.traits.resembles and each.traits.resembles == old.traits.resembles
-        ]
-        if old.traits.purposes or any("resembles" in proposals[each.code].given for each in kin):
-            return True
-        if old.traits.procedure is Procedure.APPLICATION:
-            return any(is_renamed(old.name_zh, each.name_zh) for each in peers)
-        return with_rest or any(shares_subject(old.name_zh, each.name_zh) for each in kin)
+    def is_replaced(old: Traits) -> bool:
+        if old.purposes:
+            return taken.issuperset(old.purposes)
+        if old.is_indispensable:
+            return any((each.resembles, each.procedure) == (old.resembles, old.procedure) for each in chosen)
+        return with_rest and any(each.traits.procedure is old.procedure for each in leaves)
 
     return {
         code
         for code, old in known.items()
-        if not old.is_group and is_built_in(old, standard) and is_replaced(old)
+        if not old.is_group and is_built_in(old, standard) and is_replaced(old.traits)
     }
 
 
@@ -169,23 +145,23 @@ def gather(
     # A group with groups in it has no level to spare, and one with listed categories is the district's own.
     fixed = {each.parent for each in everything if each.is_group or each.code in listed}
     gathered = {
-        code: replace(each, parent=_REST)
+        code: replace(each, parent=OTHER_MATTERS)
         for code, each in found.items()
         if each.is_group and each.parent is None and each.valid_to is None and code not in fixed
         if code in others.moved_from or is_built_in(each, standard)
     }
-    if not gathered or _REST in listed:
+    if not gathered or OTHER_MATTERS in listed:
         return others
-    rest = found.get(_REST) or replace(
+    rest = found.get(OTHER_MATTERS) or replace(
         next(iter(gathered.values())),
-        code=_REST,
+        code=OTHER_MATTERS,
         parent=None,
         name_zh="其他事项",
         name_en="Other matters",
         valid_from=on,
         traits=Traits(),
     )
-    return Others({**found, _REST: replace(rest, valid_to=None), **gathered}, others.moved_from)
+    return Others({**found, OTHER_MATTERS: replace(rest, valid_to=None), **gathered}, others.moved_from)
 
 
 def _move(

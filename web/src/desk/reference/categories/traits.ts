@@ -5,6 +5,7 @@ const FLAG_PROCEDURES: Partial<Record<Flag, Procedure>> = {
   publishable: 'repair',
   outage: 'repair',
   written: 'repair',
+  personal: 'repair',
   catalogue: 'application',
   enquiry: 'application',
   backlog: 'petition',

@@ -41,6 +41,7 @@ const zh = {
     backlog: '信访积案',
     about_property_company: '反映物业公司',
     grouped_by_name: '按地点名称归并',
+    personal: '网格员不可见',
     counted_as_dispute: '按纠纷统计',
     counted_as_petition: '按信访统计',
   } satisfies Record<Flag, string>,
@@ -52,6 +53,7 @@ const zh = {
     written: '不需要照片和现场核查，答复后直接回访。调度员可以逐件更改',
     backlog: '需要领导包案',
     about_property_company: '不能交给物业公司主办',
+    personal: '涉及个人的经济、健康或家庭情况，社区里只有窗口人员能看',
     grouped_by_name: '可能涉及住户，只在写明地点名称时才算反复出现的问题',
   } as Partial<Record<Flag, string>>,
   purposes: {
@@ -117,6 +119,7 @@ const en: typeof zh = {
     backlog: 'Long-standing petition',
     about_property_company: 'Is about property companies',
     grouped_by_name: 'Recurs only at a named place',
+    personal: 'Kept from grid workers',
     counted_as_dispute: 'Counted as a dispute',
     counted_as_petition: 'Counted as a petition',
   },
@@ -128,6 +131,7 @@ const en: typeof zh = {
     written: 'it needs no photo or check on site, unless a dispatcher decides otherwise',
     backlog: 'it needs a leader',
     about_property_company: 'none of them may lead it',
+    personal: 'it is about somebody’s means, health or family, so in the community only clerks read it',
     grouped_by_name: 'it may concern a household, so its cases are grouped only by a place’s name',
   },
   purposes: {

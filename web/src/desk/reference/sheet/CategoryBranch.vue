@@ -30,10 +30,7 @@ function summarise(valueOf: (each: ListedCategory) => string): string {
   return sorted.map(([value, count]) => (sorted.length > 1 ? t.counted(value, count) : value)).join(t.comma)
 }
 
-function describeLead({ lead, lead_guessed, unassigned }: ListedCategory): string {
-  if (unassigned) return t.noLead
-  return lead_guessed ? t.guess(leadName(lead)) : leadName(lead)
-}
+const describeLead = ({ lead, unassigned }: ListedCategory): string => (unassigned ? t.noLead : leadName(lead))
 
 const facts = computed(() => {
   const { traits, limit, kind, urgency } = props.item
@@ -49,9 +46,10 @@ const facts = computed(() => {
   ].filter(Boolean)
 })
 const marks = computed(() => {
-  const { procedure = 'repair', purposes = [] } = props.item.traits ?? {}
+  const { procedure = 'repair', purposes = [], flags = [] } = props.item.traits ?? {}
   const names = [
     procedure !== 'repair' && ofTraits.procedures[procedure],
+    flags.includes('personal') && t.fields.personal,
     ...purposes.map(each => ofTraits.purposes[each]),
   ]
   return new Set([...names, t.states[props.item.state]].filter(Boolean) as string[])

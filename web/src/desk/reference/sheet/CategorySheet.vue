@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { CategoryPreview, ListedCategory, PurposeHolder } from '../../../api/types'
+import type { CategoryPreview, ListedCategory, NamedCategory } from '../../../api/types'
 import CheckboxField from '../../../forms/CheckboxField.vue'
 import SelectField from '../../../forms/SelectField.vue'
 import TextField from '../../../forms/TextField.vue'
@@ -15,11 +15,6 @@ const props = defineProps<{ preview: CategoryPreview; choices: Choices; busy: bo
 const emit = defineEmits<{ choose: [choices: Choices] }>()
 
 const MAX_JOINED_NOTES = 20
-const PROCEDURES: Record<string, string> = {
-  staff_complaint: 'complaint',
-  general_enquiry: 'application',
-  neighbour_dispute: 'dispute',
-}
 
 const leaves = computed(() => props.preview.items.filter(each => each.traits))
 const byCode = computed(() => new Map(props.preview.items.map(each => [each.code, each])))
@@ -37,21 +32,25 @@ const notes = computed(() => {
     : joined.map(each => t.joined(each.name_zh, each.number!, each.code))
 })
 
+/** These lists are long, so they are drawn only when they are unfolded. */
+const asksApplications = ref(false)
 const search = ref('')
 const filter = ref('')
 const treeTitle = ref<HTMLElement>()
-function passes({ traits, unassigned, lead_guessed }: ListedCategory, wanted: string): boolean {
+function passes({ traits, unassigned }: ListedCategory, wanted: string): boolean {
   if (wanted === 'unassigned') return !!unassigned
-  if (wanted === 'lead_guessed') return !!lead_guessed && !unassigned
   return !wanted || traits?.procedure === wanted || !!traits?.flags?.some(each => each === wanted)
 }
 const count = (wanted: string): number => leaves.value.filter(each => passes(each, wanted)).length
 const unassignedCount = computed(() => count('unassigned'))
-const guessedCount = computed(() => count('lead_guessed'))
 const filters = computed(() =>
-  Object.entries({ '': t.all, ...t.leadFilters, ...ofTraits.procedures, publishable: t.fields.publishable }).map(
-    ([value, name]) => ({ value, label: t.counted(name, count(value)) }),
-  ),
+  Object.entries({
+    '': t.all,
+    unassigned: t.leadFilter,
+    ...ofTraits.procedures,
+    personal: t.fields.personal,
+    publishable: t.fields.publishable,
+  }).map(([value, name]) => ({ value, label: t.counted(name, count(value)) })),
 )
 function showUnassigned() {
   search.value = ''
@@ -70,12 +69,23 @@ const found = computed(() => {
 })
 const tops = computed(() => props.preview.items.filter(each => !each.parent && (found.value?.has(each.code) ?? true)))
 
-const listCandidates = ({ purpose, fallback }: PurposeHolder) => [
-  ...(fallback ? [{ value: '', label: t.keep(nameOf(fallback)) }] : []),
-  ...leaves.value
-    .filter(each => each.traits?.procedure === (PROCEDURES[purpose] ?? 'repair'))
-    .map(each => ({ value: each.code, label: `${each.name_zh} ${each.code}` })),
+const candidates = computed(() =>
+  leaves.value.map(each => ({ value: each.code, label: `${each.name_zh} ${each.code}` })),
+)
+const listCandidates = (builtIn: NamedCategory | null | undefined) => [
+  ...(builtIn ? [{ value: '', label: t.keep(nameOf(builtIn)) }] : []),
+  ...candidates.value,
 ]
+const findSuccessor = (standard: string): string =>
+  leaves.value.find(({ traits }) => traits?.procedure === 'application' && traits.resembles === standard)?.code ?? ''
+
+/** Make one category the successor of a built-in application, and take that from the one chosen before. */
+function chooseSuccessor(standard: string, code: string) {
+  const items = { ...props.choices.items }
+  for (const [key, { resembles, ...rest }] of Object.entries(items)) if (resembles === standard) items[key] = rest
+  if (code) items[code] = { ...items[code], resembles: standard }
+  emit('choose', { ...props.choices, items })
+}
 
 const chooseItem = (code: string, choice: Choice) =>
   emit('choose', withChoice(props.choices, props.preview.items, code, choice))
@@ -93,7 +103,6 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
       <strong>{{ t.unassigned(unassignedCount) }}</strong>
       <button type="button" class="button plain" @click="showUnassigned">{{ t.showThem }}</button>
     </p>
-    <p v-if="guessedCount">{{ t.guessed(guessedCount) }}</p>
 
     <template v-if="notes.length || severalNames.length || preview.unknown_leads.length">
       <h4>{{ t.check }}</h4>
@@ -133,19 +142,26 @@ const chooseIn = (part: 'purposes' | 'leads', key: string, value: string) =>
         :model-value="byCode.has(holder.code) ? holder.code : ''"
         :label="ofTraits.purposes[holder.purpose]"
         :hint="t.ledBy(leadName(holder.lead))"
-        :options="listCandidates(holder)"
+        :options="listCandidates(holder.fallback)"
         @update:model-value="chooseIn('purposes', holder.purpose, $event)"
       />
     </div>
 
+    <details v-if="preview.applications.length" @toggle="asksApplications = true">
+      <summary>{{ t.applications(preview.applications.length) }}</summary>
+      <div v-if="asksApplications" class="columns">
+        <SelectField
+          v-for="each in preview.applications"
+          :key="each.code"
+          :model-value="findSuccessor(each.code)"
+          :label="nameOf(each)"
+          :options="listCandidates(each)"
+          @update:model-value="chooseSuccessor(each.code, $event)"
+        />
+      </div>
+    </details>
+
     <CheckboxField
-      :model-value="preview.close_replaced"
-      :label="t.closeReplaced"
-      :hint="t.closeHow"
-      @update:model-value="emit('choose', { ...choices, close_replaced: $event })"
-    />
-    <CheckboxField
-      v-if="preview.close_replaced"
       :model-value="!!choices.close_rest"
       :label="t.closeRest"
       :hint="t.closeRestHow"

@@ -22,10 +22,15 @@ const initial: Record<string, string | boolean | null | undefined> = traits
   ? {
       ...{ lead, limit, kind, urgency, procedure: traits.procedure, resembles: traits.resembles ?? '' },
       publishable: !!traits.flags?.includes('publishable'),
+      personal: !!traits.flags?.includes('personal'),
     }
   : {}
 const values = reactive({ ...initial })
 
+const yesOrNo = [
+  { value: true, label: t.yes },
+  { value: false, label: t.no },
+]
 const options = computed<Record<Field, Options<unknown>>>(() => ({
   procedure: ofTraits.procedures,
   lead: listLeads(),
@@ -36,10 +41,8 @@ const options = computed<Record<Field, Options<unknown>>>(() => ({
     { value: '', label: t.noLikeness },
     ...props.standard.map(each => ({ value: each.code, label: nameOf(each) })),
   ],
-  publishable: [
-    { value: true, label: t.yes },
-    { value: false, label: t.no },
-  ],
+  publishable: yesOrNo,
+  personal: yesOrNo,
 }))
 const fields = computed(() =>
   (Object.keys(t.fields) as Field[]).filter(field =>

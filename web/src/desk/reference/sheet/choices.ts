@@ -11,7 +11,6 @@ export interface Choices {
   items: Record<string, Choice>
   purposes: Record<string, string>
   leads: Record<string, string>
-  close_replaced?: boolean
   close_rest?: boolean
 }
 
