@@ -37,7 +37,7 @@ class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
     """A place was added or changed; it exists from `valid_from` up to, not including, `valid_to`.
 
     A community's `parent` is a street, or the district if that governs it directly. `number` is the
-    district's own code for the place.
+    district's own code for the place. A street that has ended names its heir as `successor`.
     """
 
     type: ClassVar[str] = "registry.place.defined.v1"
@@ -50,6 +50,7 @@ class PlaceDefined(msgspec.Struct, frozen=True, kw_only=True):
     valid_from: date
     valid_to: date | None = None
     number: str | msgspec.UnsetType = msgspec.UNSET
+    successor: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class DepartmentDefined(msgspec.Struct, frozen=True, kw_only=True):

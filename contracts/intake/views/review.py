@@ -1,6 +1,7 @@
 """Views for those who check the district's work: its head, an auditor, the public."""
 
 from datetime import date, datetime
+from enum import StrEnum
 from uuid import UUID
 
 import msgspec
@@ -34,16 +35,43 @@ class ReviewedGroup(msgspec.Struct, frozen=True, kw_only=True):
     overall_satisfaction: Share | msgspec.UnsetType = msgspec.UNSET
 
 
+class Way(StrEnum):
+    """How a case reached those who handled it."""
+
+    STREET = "street"  # 经街道办理
+    DIRECT = "direct"  # 直派社区
+
+
+class MedianTime(msgspec.Struct, frozen=True, kw_only=True):
+    """The median time from the offer of an order to a step, among the `cases` that have reached the step."""
+
+    cases: int
+    median_s: int | None
+
+
+class WayFigures(msgspec.Struct, frozen=True, kw_only=True):
+    """How the cases did that a street office leads, or that a community leads itself."""
+
+    way: Way
+    reported: int
+    signing: MedianTime
+    answering: MedianTime
+    on_time: Share
+    satisfaction: Share
+
+
 class PeriodReview(msgspec.Struct, frozen=True, kw_only=True):
     """How the district and its categories, communities and departments did in a period.
 
-    The figures use the results that are known at the time `at`.
+    The figures use the results that are known at the time `at`. Only a district that has or had streets has
+    `ways`.
     """
 
     since: date
     until: date
     at: datetime
     groups: tuple[ReviewedGroup, ...]
+    ways: tuple[WayFigures, ...] = ()
 
 
 class CaseTotals(msgspec.Struct, frozen=True, kw_only=True):

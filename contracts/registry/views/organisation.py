@@ -149,7 +149,7 @@ class UnitChange(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlaceMove(msgspec.Struct, frozen=True, kw_only=True):
-    """The parent of a grid or a building before and after; None where it does not exist."""
+    """The parent of a community, a grid or a building before and after; None where it does not exist."""
 
     code: str
     name: Name
@@ -172,7 +172,7 @@ class PremisesChange(msgspec.Struct, frozen=True, kw_only=True):
 class Effects(msgspec.Struct, frozen=True, kw_only=True):
     """A reorganisation's effects: projected from today's data, or as recorded when it came into force.
 
-    `staff_to_district` is the net number of staff who move to departments.
+    `staff_to_district` is the net number of staff who move to departments other than street offices.
     """
 
     units: tuple[UnitChange, ...]
@@ -271,10 +271,11 @@ class PlannedEvent(msgspec.Struct, frozen=True, kw_only=True):
     """The event that the other services receive when a reorganisation comes into force."""
 
     event: ReorganisationInForce
+    ending_offices: tuple[str, ...] = ()
 
 
 class MemberOfStaff(msgspec.Struct, frozen=True, kw_only=True):
-    """An employee of a community or a department."""
+    """An employee of a community or a department. `office_of` has the places of a street office."""
 
     account_id: UUID
     name: str
@@ -282,6 +283,7 @@ class MemberOfStaff(msgspec.Struct, frozen=True, kw_only=True):
     grid: str | None
     department: str | None
     secretary: bool
+    office_of: tuple[str, ...] = ()
 
 
 class StaffList(msgspec.Struct, frozen=True, kw_only=True):

@@ -5,7 +5,7 @@ from uuid import UUID
 import msgspec
 from flask import Response
 
-from contracts.dispatch.queries import CountOpenOrders
+from contracts.dispatch.queries import CountDepartmentOrders, CountOpenOrders
 from contracts.governance.queries import GetCivicEffects
 from contracts.governance.views.funds import FundsChange, UnderWay
 from contracts.intake.queries import CountOpenCases
@@ -33,10 +33,14 @@ _DRAFT = {
 
 
 class ReorganisationPreview(msgspec.Struct, frozen=True, kw_only=True):
-    """The effects of a reorganisation: open cases and orders, funds, and pending decisions."""
+    """The effects of a reorganisation: open cases and orders, funds, and pending decisions.
+
+    `office_orders` are the open orders of the street offices that end.
+    """
 
     open_cases: int
     open_orders: int
+    office_orders: int
     funds: tuple[FundsChange, ...]
     under_way: tuple[UnderWay, ...]
 
@@ -61,7 +65,9 @@ routes.query(f"{_ONE}/file", queries.GetReorganisationFile, _STAFF, problems=("n
 )
 def reorganisation_preview(reorganisation_id: UUID) -> Response:
     """Preview a reorganisation's effects as of today. If it is in force, funds are as of its date."""
-    event = send_query(queries.GetPlannedEvent(reorganisation_id=reorganisation_id)).event
+    planned = send_query(queries.GetPlannedEvent(reorganisation_id=reorganisation_id))
+    event, offices = planned.event, planned.ending_offices
+    of_departments = send_query(CountDepartmentOrders()).departments if offices else {}
     civic, cases, orders = (
         send_query(GetCivicEffects(event=event)),
         send_query(CountOpenCases()),
@@ -71,6 +77,7 @@ def reorganisation_preview(reorganisation_id: UUID) -> Response:
         ReorganisationPreview(
             open_cases=sum(cases.grids.get(each.grid, 0) for each in event.grids),
             open_orders=sum(orders.grids.get(each.grid, 0) for each in event.grids),
+            office_orders=sum(of_departments.get(each, 0) for each in offices),
             funds=civic.funds,
             under_way=civic.under_way,
         )

@@ -35,7 +35,7 @@ def count_department_orders(
     database: Database, principal: Principal, _query: CountDepartmentOrders
 ) -> DepartmentOrders:
     """Return on how many orders each department has work to do. Raises: Forbidden."""
-    if not principal.has(Role.OPERATOR):
+    if not principal.has(Role.OPERATOR, Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     with database.reading() as connection:
         return DepartmentOrders(departments=dict(connection.execute(_OF_DEPARTMENTS).all()))

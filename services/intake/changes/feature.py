@@ -2,7 +2,7 @@
 
 from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, WhenDue, kept
 from services.intake.case.hooks import BEFORE_SAVE, EXTEND_VIEW
-from services.intake.changes import absent_persons, alarms, disclosure, doors, persons, places, staff
+from services.intake.changes import absent_persons, alarms, disclosure, doors, offices, persons, places, staff
 
 CHANGES = Feature(
     queries=doors.QUERIES,
@@ -10,6 +10,7 @@ CHANGES = Feature(
     timers=(
         WhenDue("move_cases", places.move_all),
         AfterChanges("follow_buildings", places.follow_buildings, seconds=5.0, eager=True),
+        AfterChanges("follow_offices", offices.follow_offices, seconds=5.0, eager=True),
         Every("note_missed_absences", persons.note_missed_absences, seconds=60.0, first_only=True),
     ),
     tables=(

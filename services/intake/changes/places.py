@@ -2,6 +2,8 @@
 
 from datetime import date, datetime
 
+import sqlalchemy as sa
+
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
@@ -31,6 +33,13 @@ WHERE closed_at IS NULL AND aside_at IS NULL AND community = ANY(%(communities)s
 AND (community, grid) IN (SELECT * FROM unnest(%(communities)s::text[], %(grids)s::text[]))
 LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 """
+_HEIRS_OF_STREETS = sa.text("""
+SELECT street.code, CASE WHEN street.valid_to <= (cell_now() AT TIME ZONE 'Asia/Shanghai')::date
+    THEN coalesce(heir.code, street.parent) END
+FROM places AS street
+LEFT JOIN places AS heir ON heir.code = street.successor AND heir.tier = 'street' AND heir.valid_to IS NULL
+WHERE street.tier = 'street'
+""")
 _LEFT_BEHIND = """
 WHERE closed_at IS NULL AND aside_at IS NULL AND EXISTS (
     SELECT FROM places AS house
@@ -136,20 +145,29 @@ def _return_to_restored_communities(uow: UnitOfWork) -> None:
             save(move(case, area, former=tuple(earlier), now=uow.now), uow)
 
 
+def _map_dissolved_streets(heirs: dict[str, str | None], uow: UnitOfWork) -> dict[tuple[str, str], Area]:
+    """Map each dissolved street to the street that succeeds it, or else to the district."""
+    areas = {code: find_area(uow, heir) for code, heir in heirs.items() if heir}
+    return {(code, code): area for code, area in areas.items() if area}
+
+
 def move_all(database: Database) -> None:
     """Move the open cases of all changed places, also one that raced with the change or was reopened."""
     with database.reading() as connection:
-        changes = load_grid_changes(connection)
-    moved = _BATCH_SIZE if changes else 0
+        changes, streets = load_grid_changes(connection), dict(connection.execute(_HEIRS_OF_STREETS).all())
+    if not (changes or streets):
+        return
+    with database.writing(Context.for_system()) as uow:
+        _return_to_restored_communities(uow)
+    moved = _BATCH_SIZE
     while moved == _BATCH_SIZE:
         with database.writing(Context.for_system()) as uow:
             places = uow.store(PlaceStore)
             places.prefetch(code for each in changes for code in (each.grid, each.successor))
             goes_to = map_destinations(changes, places.get, to_local_day(uow.now))
-            goes_to |= _map_dissolved_communities(changes, uow)
+            goes_to |= _map_dissolved_communities(changes, uow) | _map_dissolved_streets(streets, uow)
             params = {"communities": [each for each, _ in goes_to], "grids": [each for _, each in goes_to]}
             found = uow.store(CaseStore).lock_where(_OPEN_AT, {**params, "limit": _BATCH_SIZE})
             for case in found:
                 save(move(case, goes_to[case.place.community, case.place.grid], now=uow.now), uow)
-            _return_to_restored_communities(uow)
         moved = len(found)

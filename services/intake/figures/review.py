@@ -20,6 +20,7 @@ from services.intake.figures.formulas import OVERALL, REPORTED, Figure, compute_
 from services.intake.figures.households import count_households
 from services.intake.figures.reads import Period
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
+from services.intake.figures.ways import compare_ways
 from services.intake.reference.regrouping import Regrouping, load_regrouping
 from services.visibility import get_visibility
 
@@ -51,7 +52,8 @@ def review_period(database: Database, principal: Principal, query: ReviewPeriod)
             for scope in _SCOPES
             for each in _review_groups(connection, scope, period, places, households[scope], now=now)
         )
-    return PeriodReview(since=period.since, until=period.until, at=now, groups=groups)
+        ways = compare_ways(connection, period, places, now=now)
+    return PeriodReview(since=period.since, until=period.until, at=now, groups=groups, ways=ways)
 
 
 def check_period(since: date, until: date) -> None:

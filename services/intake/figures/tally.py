@@ -58,6 +58,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     """The state of one case for the figures; `position` is the last timeline entry counted.
 
     `missed_by` lists the departments that were overdue when they returned the case or it was recalled.
+    `taken_from` is the first street office from which a reorganisation took the case.
     """
 
     case_id: UUID
@@ -83,6 +84,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
     resolved: int = 0
     satisfied: int = 0
     missed_by: tuple[str, ...] = ()
+    taken_from: str | None = None
     district_only: bool = False
     counted_as: CountedAs = CountedAs.ORDINARY
 
@@ -123,6 +125,7 @@ class Tally(msgspec.Struct, frozen=True, kw_only=True):
             "due_at": due_at,
             "reworked": self.reworked or entry.step in _REWORKS,
             "unreachable": self.unreachable or entry.step is Step.RECORD_UNREACHABLE,
+            "taken_from": self.taken_from or entry.detail.get("taken_from"),
         }
         if entry.step in _BEGINNINGS or entry.step is Step.CORRECT_CATEGORY:
             changes["category"] = entry.detail.get("category")

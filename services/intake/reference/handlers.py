@@ -43,6 +43,7 @@ def mirror_place(event: PlaceDefined, uow: UnitOfWork) -> None:
         valid_to=event.valid_to,
         street_name=event.name_zh if event.tier is Tier.STREET else None,
         number=event.number or None,
+        successor=event.successor or None,
         has_moved=earlier is not None and (earlier.has_moved or earlier.parent != event.parent),
     )
     uow.store(PlaceStore).put(place.code, place)

@@ -41,6 +41,7 @@ places = sa.Table(
     sa.Column("street_name", sa.Text),
     sa.Column("number", sa.Text),
     sa.Column("has_moved", sa.Boolean, nullable=False, server_default=sa.false()),
+    sa.Column("successor", sa.Text),
 )
 
 local_staff = sa.Table(
@@ -93,8 +94,8 @@ grid_change = sa.Table(
 _PLACES = (
     "SELECT place.code, place.tier, place.parent, place.valid_from, place.valid_to, "
     "CASE WHEN street.code IS NULL THEN above.parent ELSE street.parent END, "
-    "place.street_name, place.number, place.has_moved, own.sealed_names, parents.sealed_names, "
-    "street.code, streets.sealed_names "
+    "place.street_name, place.number, place.has_moved, place.successor, "
+    "own.sealed_names, parents.sealed_names, street.code, streets.sealed_names "
     "FROM places AS place LEFT JOIN places AS above ON above.code = place.parent "
     "LEFT JOIN places AS street ON street.code = above.parent AND street.tier = 'street' "
     "LEFT JOIN local_staff AS own ON own.code = place.code "

@@ -42,7 +42,8 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     """A node in the district's tree of places.
 
     `above` is its grandparent, if known, passing over a street: for a grid, it is the district.
-    `staff` are the names of the staff here and above, up to the street. Only a street has a `street_name`.
+    `staff` are the names of the staff here and above, up to the street. Only a street has a `street_name`
+    or a `successor`.
     """
 
     code: str
@@ -54,6 +55,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
     street_name: str | None = None
     number: str | None = None
     has_moved: bool = False
+    successor: str | None = None
     staff: tuple[str, ...] = ()
 
     def exists_on(self, day: date) -> bool:

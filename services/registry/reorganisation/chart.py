@@ -15,6 +15,7 @@ from chassis.processing.queries import answer, answer_anyone
 from chassis.refusal import Forbidden
 from contracts.registry.events import Tier
 from contracts.registry.queries.organisation import GetChart, ListStaffOfUnits
+from contracts.registry.remits import RemitKind
 from contracts.registry.views.community import CommunityFigure, PremisesUse
 from contracts.registry.views.organisation import (
     Chart,
@@ -32,6 +33,7 @@ from services.registry.care.party import repository as party
 from services.registry.committees.reads import Incumbents, list_supervisory_committees
 from services.registry.committees.repository import list_committees
 from services.registry.places.organisation.place import UNITS, Place
+from services.registry.places.organisation.repository import list_all_departments
 from services.registry.reorganisation import repository as reorganisations
 from services.registry.reorganisation.lifecycle import WAITING
 from services.registry.reorganisation.tree import find_community, group_grids
@@ -145,6 +147,8 @@ def list_unit_staff(database: Database, principal: Principal, _query: ListStaffO
             each.as_of(today) for each in staff_reads.list_open_accounts(connection) if find_unit(each, today)
         ]
         secretaries = _list_secretaries(connection, staff, today)
+        remits = {each.code: each.remit for each in list_all_departments(connection)}
+    streets = {code: each.places for code, each in remits.items() if each and each.kind is RemitKind.STREET}
     return StaffList(
         items=tuple(
             MemberOfStaff(
@@ -153,6 +157,7 @@ def list_unit_staff(database: Database, principal: Principal, _query: ListStaffO
                 community=each.community,
                 grid=each.grid,
                 department=each.department,
+                office_of=streets.get(each.department or "", ()),
                 secretary=each.account_id in secretaries,
             )
             for each in sorted(staff, key=lambda each: each.display_name)

@@ -17,9 +17,7 @@ from services.registry.care.community.repository import Listings
 from services.registry.care.party import departures as party
 from services.registry.care.party.repository import Secretaries, Secretary
 from services.registry.committees import departures as committees
-from services.registry.places.organisation.department import Department
-from services.registry.places.organisation.repository import DepartmentStore, lock_definitions
-from services.registry.places.organisation.street_offices import follow_streets
+from services.registry.places.organisation.repository import lock_definitions
 from services.registry.places.reference import handlers as reference
 from services.registry.places.reference.draft import Draft
 from services.registry.reorganisation import repository, transfers
@@ -28,7 +26,6 @@ from services.registry.reorganisation.errors import InvalidPlan
 from services.registry.reorganisation.handlers import save
 from services.registry.reorganisation.lifecycle import Actor, GuardInput, Step, transition
 from services.registry.reorganisation.outcome import Outcome
-from services.registry.reorganisation.remits import redraw_remits
 from services.registry.reorganisation.reorganisation import Enactment, Reorganisation, put_in_force
 from services.registry.reorganisation.repository import Reorganisations
 from services.registry.reorganisation.reversal import reverse_plan
@@ -84,6 +81,10 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     )
     save(put_in_force(found, done), uow, event)
     Draft(uow, outcome.tree.on).save_reorganised(outcome.tree.changed.values())
+    Draft(uow, outcome.tree.on).save_departments(outcome.offices.changed)
+    # Staff may go to a new office.
+    uow.keep()
+    uow.flush()
     for key, account in outcome.staff.items():
         if account != outcome.district.staff[key]:
             define_account(account, uow)
@@ -100,13 +101,3 @@ def _enact(found: Reorganisation, outcome: Outcome, uow: UnitOfWork) -> None:
     for report_dissolved in (committees.report_dissolved, party.report_dissolved):
         report_dissolved([each.community for each in event.ended], uow)
     transfers.transfer_institutions(uow.connection, outcome.tree)
-    for department in redraw_remits(list(uow.store(DepartmentStore).load_all().values()), outcome.tree):
-        Draft(uow, outcome.tree.on).save_department(department)
-    draft, going_on = (
-        Draft(uow, outcome.tree.on),
-        (each for each in outcome.tree.changed.values() if not each.valid_to),
-    )
-    departments = draft.list_definitions(Department)
-    draft.save_departments(
-        follow_streets(going_on, outcome.tree.before, departments, draft.list_district_wide())
-    )

@@ -114,7 +114,7 @@ def record_election(command: asks.RecordElection, uow: UnitOfWork) -> Reorganisa
         event = RepresentativesElected(reorganisation_id=found.reorganisation_id, community=command.community)
         return save(recorded, uow, event)
     outcome = _compute_outcome(recorded, uow)
-    on, units = outcome.tree.on, outcome.tree.list_changed_units()
+    on, units = outcome.tree.on, outcome.offices.list_changed_units()
     for each in command.members:
         before, after = outcome.district.staff.get(each), outcome.staff.get(each)
         if not (

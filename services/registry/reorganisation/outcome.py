@@ -21,8 +21,12 @@ from contracts.registry.views.organisation import (
 )
 from services.registry.accounts.account import Account, find_unit
 from services.registry.care.community.listing import StoredListing, is_in_use
+from services.registry.places.organisation.category import Category
+from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import UNITS, Place
+from services.registry.places.organisation.street_offices import list_district_wide
 from services.registry.reorganisation.errors import InvalidPlan
+from services.registry.reorganisation.offices import Offices
 from services.registry.reorganisation.staff import check_moves, reassign
 from services.registry.reorganisation.tree import TreeChange, find_community, group_grids
 
@@ -38,8 +42,9 @@ class District(NamedTuple):
     households: Mapping[str, int]
     staff: Mapping[UUID, Account]
     listings: Mapping[UUID, StoredListing]
-    departments: frozenset[str]
+    departments: Mapping[str, Department]
     planned: tuple[Place, ...] = ()
+    categories: tuple[Category, ...] = ()
 
 
 class Outcome:
@@ -56,9 +61,11 @@ class Outcome:
         self.district, self.plan = district, plan
         self.tree = tree = TreeChange(district.places, plan, on)
         tree.check_planned(district.planned)
+        district_wide = list_district_wide(district.categories, district.departments.values(), on)
+        self.offices = offices = Offices(district.departments, tree, district_wide)
         moves = {each.account_id: each for each in plan.staff}
         self.staff = {
-            key: reassign(each, tree, move=moves.get(key), elected_in=elected.get(key))
+            key: reassign(each, tree, offices, move=moves.get(key), elected_in=elected.get(key))
             for key, each in district.staff.items()
         }
         self.listings = {key: self._reassign_listing(each) for key, each in district.listings.items()}
@@ -66,10 +73,13 @@ class Outcome:
         for code in (*takers, *elected.values()):
             if code is not None and not (code in tree.after and tree.is_unit(code)):
                 raise InvalidPlan(code, "no_such_place")
+        for move in plan.staff:
+            if move.department is not None and move.department not in offices.working:
+                raise InvalidPlan(move.department, "no_such_place")
 
     def check_names(self) -> None:
         """Validate the staff and the premises that a new plan refers to. Raises: InvalidPlan."""
-        check_moves(self.plan.staff, self.district.staff, self.tree, self.district.departments)
+        check_moves(self.plan.staff, self.district.staff, self.tree, self.offices)
         units, times = (
             set(self.tree.list_changed_units()),
             Counter(each.listing_id for each in self.plan.premises),
@@ -128,10 +138,10 @@ class Outcome:
     def summarise_effects(self) -> Effects:
         """Return the public summary of the plan's effects."""
         staff, premises = self.list_staff_changes(), tuple(self._iter_premises_changes())
-        named = {code for each in staff for code in (each.before, each.after)}
+        named = {self.offices.get_place(code) or "" for each in staff for code in (each.before, each.after)}
         named |= {code for each in premises for code in (each.before, each.after)}
         units = sorted({*self.tree.list_changed_units(), *filter(self.tree.is_unit, named)})
-        departments = self.district.departments
+        departments = self.district.departments.keys() - self.offices.streets.keys()
         return Effects(
             units=tuple(self._build_unit_change(code) for code in units),
             places=tuple(self._iter_place_moves()),
@@ -186,7 +196,7 @@ class Outcome:
     def _iter_place_moves(self) -> Iterator[PlaceMove]:
         for code, each in sorted(self.tree.changed.items()):
             before, after = (tree[code].parent if code in tree else None for tree in self.tree.both)
-            if each.tier not in UNITS:
+            if each.tier not in UNITS or (before and after and before != after):
                 yield PlaceMove(code=code, name=each.name, before=before, after=after)
 
     def _build_unit_change(self, code: str) -> UnitChange:
@@ -219,7 +229,7 @@ class Outcome:
             households=sum(
                 many for each, many in homes.items() if each in tree and find_community(tree, each) == code
             ),
-            staff=sum(find_unit(each, on) == code for each in staff.values()),
+            staff=sum(self.offices.get_place(find_unit(each, on)) == code for each in staff.values()),
             area_hundredths_m2=sum(each.area_hundredths_m2 for each in rooms),
             activity_hundredths_m2=sum(
                 each.area_hundredths_m2 for each in rooms if each.use is PremisesUse.ACTIVITY

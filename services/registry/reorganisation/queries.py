@@ -101,7 +101,8 @@ def get_planned_event(
             return views.PlannedEvent(event=found.done.event)
         outcome = repository.compute_outcome(connection, found, today=today)
     return views.PlannedEvent(
-        event=outcome.to_event(found.reorganisation_id, undoes=found.undoes, unrepresented=[])
+        event=outcome.to_event(found.reorganisation_id, undoes=found.undoes, unrepresented=[]),
+        ending_offices=tuple(outcome.offices.heirs),
     )
 
 

@@ -22,7 +22,7 @@ def redraw_remits(departments: Iterable[Department], tree: TreeChange) -> Iterat
     """
     had, has = map(_group_buildings, tree.both)
     for each in departments:
-        if each.remit is None:
+        if each.remit is None or each.removed:
             continue
         streets = {code for code in each.remit.places if _is_street(code, tree)}
         named = set(each.remit.places) - streets
@@ -39,7 +39,7 @@ def redraw_remits(departments: Iterable[Department], tree: TreeChange) -> Iterat
 
 
 def _is_street(code: str, tree: TreeChange) -> bool:
-    return code in tree.before and tree.before[code].tier is Tier.STREET
+    return any(code in places and places[code].tier is Tier.STREET for places in tree.both)
 
 
 def _group_buildings(places: Mapping[str, Place]) -> defaultdict[str, set[str]]:

@@ -11,7 +11,11 @@ from chassis.data.table_store import TableStore
 from services.registry.accounts import staff_reads
 from services.registry.care.community.repository import Listings
 from services.registry.places.organisation.place import Place
-from services.registry.places.organisation.repository import PlaceStore, list_all_departments
+from services.registry.places.organisation.repository import (
+    PlaceStore,
+    list_all_categories,
+    list_all_departments,
+)
 from services.registry.places.organisation.version_repository import Versions
 from services.registry.reorganisation.outcome import District, Outcome
 from services.registry.reorganisation.reorganisation import Reorganisation
@@ -86,7 +90,8 @@ def load_district(connection: Connection) -> District:
         households={row[0]: row[1] for row in connection.execute(_HOUSEHOLDS)},
         staff={each.account_id: each for each in staff_reads.list_open_accounts(connection)},
         listings={each.listing_id: each for each in listed},
-        departments=frozenset(each.code for each in list_all_departments(connection)),
+        departments={each.code: each for each in list_all_departments(connection)},
+        categories=tuple(list_all_categories(connection)),
         planned=tuple(each for each in planned if isinstance(each, Place)),
     )
 

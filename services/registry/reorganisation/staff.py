@@ -12,14 +12,15 @@ from contracts.vocabulary import Role
 from services.registry.accounts.account import COMMUNITY_STAFF, Account, find_unit
 from services.registry.accounts.staff import list_appointments
 from services.registry.reorganisation.errors import InvalidPlan
+from services.registry.reorganisation.offices import Offices
 from services.registry.reorganisation.tree import TreeChange
 
 
 def check_moves(
-    moves: Sequence[StaffMove], staff: Mapping[UUID, Account], tree: TreeChange, departments: Container[str]
+    moves: Sequence[StaffMove], staff: Mapping[UUID, Account], tree: TreeChange, offices: Offices
 ) -> None:
     """Check that the plan moves only affected staff, and only to valid destinations. Raises: InvalidPlan."""
-    units = set(tree.list_changed_units())
+    units = offices.list_changed_units()
     for at, move in enumerate(moves):
         account = staff.get(move.account_id)
         if account is None or not is_affected(account, units, tree.on):
@@ -30,30 +31,26 @@ def check_moves(
             raise InvalidPlan(account.display_name, "named_twice")
         if move.secretary and any(each.secretary and each.community == move.community for each in moves[:at]):
             raise InvalidPlan(move.community, "one_secretary")
-        _check_destination(move, account, tree, departments)
+        _check_destination(move, account, tree)
 
 
 def is_affected(account: Account, units: Container[str | None], day: date) -> bool:
     """Return whether a member of staff works, or has worked, for one of these units."""
     return find_unit(account, day) is not None and any(
-        each.community in units for each in list_appointments(account)
+        each.community in units or each.department in units for each in list_appointments(account)
     )
 
 
-def _check_destination(
-    move: StaffMove, account: Account, tree: TreeChange, departments: Container[str]
-) -> None:
-    """Check that a move names exactly one existing community or department."""
+def _check_destination(move: StaffMove, account: Account, tree: TreeChange) -> None:
+    """Check that a move names either an existing community or a department."""
     if (move.community is None) == (move.department is None) or (move.secretary and move.department):
         raise InvalidPlan(account.display_name, "wrong_tier")
-    if move.department is not None and move.department not in departments:
-        raise InvalidPlan(move.department, "no_such_place")
     if move.community is not None and not (move.community in tree.after and tree.is_unit(move.community)):
         raise InvalidPlan(move.community, "no_such_place")
 
 
 def reassign(
-    account: Account, tree: TreeChange, *, move: StaffMove | None, elected_in: str | None
+    account: Account, tree: TreeChange, offices: Offices, *, move: StaffMove | None, elected_in: str | None
 ) -> Account:
     """Return an account with its appointments updated from the effective date; earlier days are kept.
 
@@ -67,7 +64,8 @@ def reassign(
         new
         for each in list_appointments(account)
         for is_own in [own is not None and own in (each.community, each.department)]
-        for new in _split_appointment(each, tree, move if is_own else None, elected_in if is_own else None)
+        for own_move in [(move if is_own else None) or _follow_office(account, each, tree, offices)]
+        for new in _split_appointment(each, tree, offices, own_move, elected_in if is_own else None)
     )
     return (
         account
@@ -76,11 +74,23 @@ def reassign(
     )
 
 
+def _follow_office(
+    account: Account, term: Appointment, tree: TreeChange, offices: Offices
+) -> StaffMove | None:
+    """Return the move to the heir, for an appointment at a street office that ends."""
+    heir = offices.heirs.get(term.department or "")
+    if heir is None:
+        return None
+    if heir in offices.working and term.community is None:
+        return StaffMove(account_id=account.account_id, department=heir)
+    return StaffMove(account_id=account.account_id, community=tree.get_heir(term.community or heir))
+
+
 def _split_appointment(
-    term: Appointment, tree: TreeChange, move: StaffMove | None, elected_in: str | None
+    term: Appointment, tree: TreeChange, offices: Offices, move: StaffMove | None, elected_in: str | None
 ) -> Iterator[Appointment]:
     """Yield an appointment unchanged, or split into its parts before and from the effective date."""
-    new = term if term.is_over(tree.on) else _move_appointment(term, tree, move, elected_in)
+    new = term if term.is_over(tree.on) else _move_appointment(term, tree, offices, move, elected_in)
     if new != term and (term.first_day is None or term.first_day < tree.on):
         yield replace(term, last_day=tree.on - timedelta(days=1))
         new = replace(new, first_day=tree.on)
@@ -88,7 +98,7 @@ def _split_appointment(
 
 
 def _move_appointment(
-    term: Appointment, tree: TreeChange, move: StaffMove | None, elected_in: str | None
+    term: Appointment, tree: TreeChange, offices: Offices, move: StaffMove | None, elected_in: str | None
 ) -> Appointment:
     """Return an appointment at the place where its holder works after the reorganisation."""
     others = tuple(each for each in term.roles if each not in {*COMMUNITY_STAFF, Role.DEPARTMENT})
@@ -101,7 +111,7 @@ def _move_appointment(
         community = (
             elected_in or (move and move.community) or (term.community and tree.get_heir(term.community))
         )
-    if community == term.community and elected_in is None:
+    if community == term.community and elected_in is None and term.department not in offices.heirs:
         return replace(term, grid=grid)
     kept: list[Role] = [each for each in term.roles if each in {Role.GRID_WORKER, Role.CLERK}]
     if elected_in is not None and community == elected_in:

@@ -44,6 +44,7 @@ const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Na
   written: value => (value === 'true' ? t.written : t.onSite),
   from_category: (code, { at }, names) => t.facts.fromCategory(names.category(code, at)),
   category: (code, { at }, names) => names.category(code, at),
+  taken_from: (code, { at }, names) => t.facts.takenFrom(names.department(code, at)),
   lead: (code, { at }, names) => t.facts.lead(names.department(code, at)),
   co_handlers: (codes, { at }, names) => t.facts.coHandlers(codes.split(',').map(code => names.department(code, at))),
   to: (code, { at }, names) => t.facts.to(names.department(code, at)),

@@ -20,8 +20,8 @@ FACTS = PUBLIC | {
     "from_grid", "from_state", "grid", "in_danger", "kept_for", "kind", "lead", "master", "master_id",
     "meeting_id", "met_on", "moved_m", "order_id", "parties", "photo_reused", "place", "place_in_doubt",
     "received_at", "removed", "resolution_id", "resolved", "result_id", "result_sha256", "review_asked",
-    "review_on", "rework", "score", "seal", "separate", "sha256", "stage", "still_affected", "waits_for",
-    "was_resolved", "was_score", "written",
+    "review_on", "rework", "score", "seal", "separate", "sha256", "stage", "still_affected", "taken_from",
+    "waits_for", "was_resolved", "was_score", "written",
 }
 # These are not given with a redaction, since they may point to the reporter: one who is not on the register
 # may be the only tenant of a building, and a split case may be a complaint.

@@ -137,9 +137,17 @@ def correct_category(
     )
 
 
-def correct_by_rule(case: Case, category: Category, *, lead: str | None = None, now: datetime) -> Outcome:
-    """更正类别: correct the category by rule, when a property company or street office may not keep it."""
-    return _apply_correction(case, NewCategory(category), Actor(By.RULE, now), lead=lead, co_handlers=None)
+def correct_by_rule(
+    case: Case, category: Category, *, lead: str | None = None, taken_from: str | None = None, now: datetime
+) -> Outcome:
+    """更正类别: correct the category by rule, when a property company or street office may not keep it.
+
+    `taken_from` is the street office from which a reorganisation takes the case.
+    """
+    actor = Actor(By.RULE, now)
+    return _apply_correction(
+        case, NewCategory(category), actor, lead=lead, co_handlers=None, taken_from=taken_from
+    )
 
 
 def _apply_correction(
@@ -150,6 +158,7 @@ def _apply_correction(
     lead: str | None,
     co_handlers: tuple[str, ...] | None,
     reason: str = "",
+    taken_from: str | None = None,
 ) -> Outcome:
     """Change the category. The departments change when dispatch reports that it has offered the order."""
     category = choice.category
@@ -175,6 +184,8 @@ def _apply_correction(
     detail = {"category": category.code, "from_category": case.classification.category or "", "lead": chosen}
     if helpers:
         detail["co_handlers"] = ",".join(helpers)
+    if taken_from:
+        detail["taken_from"] = taken_from
     return advance(
         case,
         row,

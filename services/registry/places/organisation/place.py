@@ -80,6 +80,7 @@ class Place(msgspec.Struct, frozen=True, kw_only=True):
             valid_from=self.valid_from,
             valid_to=self.valid_to,
             number=self.number or msgspec.UNSET,
+            successor=self.successor if self.successor and self.tier is Tier.STREET else msgspec.UNSET,
         )
 
 

@@ -2,12 +2,14 @@
 
 import re
 from collections.abc import Collection, Iterable, Mapping
+from datetime import date
 
 from msgspec.structs import replace
 
 from chassis.tables.cells import compact
 from contracts.registry.events import Tier
 from contracts.registry.remits import Remit, RemitKind
+from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import MAX_NAME_LENGTH, Department
 from services.registry.places.organisation.department_codes import make_code
 from services.registry.places.organisation.department_names import list_former_names
@@ -36,12 +38,23 @@ def list_own_streets(name: str, streets: Collection[Place]) -> tuple[str, ...] |
 
 
 def list_offices(street: str, departments: Iterable[Department]) -> list[Department]:
-    """Return the street offices whose remits name a street. A removed office names none."""
+    """Return the street offices whose remits name a street."""
     return [
         each
         for each in departments
         if each.remit and each.remit.kind is RemitKind.STREET and street in each.remit.places
     ]
+
+
+def list_district_wide(
+    categories: Iterable[Category], departments: Iterable[Department], on: date
+) -> set[str]:
+    """Return the departments that cannot become local: those that lead a category or supervise."""
+    return {
+        each.department
+        for each in categories
+        if each.department and (each.valid_to is None or on < each.valid_to)
+    } | {each.remit.supervisor for each in departments if each.remit}
 
 
 def follow_streets(

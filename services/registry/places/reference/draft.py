@@ -22,7 +22,7 @@ from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.organisation.numbers import check_numbers
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.purposes import check_purposes
-from services.registry.places.organisation.street_offices import follow_streets
+from services.registry.places.organisation.street_offices import follow_streets, list_district_wide
 from services.registry.places.organisation.version import (
     ALWAYS,
     KINDS,
@@ -93,13 +93,9 @@ class Draft:
         return self._validate_and_store([*new, *self._iter_offices(new)])
 
     def list_district_wide(self) -> set[str]:
-        """Return the departments that cannot become local: those that lead a category or supervise."""
+        """Return the departments that cannot become local."""
         categories, departments = self.list_definitions(Category), self.list_definitions(Department)
-        return {
-            each.department
-            for each in categories.values()
-            if each.department and (each.valid_to is None or self._on < each.valid_to)
-        } | {each.remit.supervisor for each in departments.values() if each.remit}
+        return list_district_wide(categories.values(), departments.values(), self._on)
 
     def save_district(self, district: Place) -> None:
         """Store the district's place. This is the only way to change a place's code.

@@ -143,3 +143,7 @@ def test_unclassified_cases_are_a_category_of_the_review_and_can_be_listed(intak
     )
     listed = [each.case_id for each in get_table_page(intake.database, DISPATCHER, asked).items]
     assert (len(listed), waiting.case_id in listed) == (2, True)
+
+
+def test_a_district_without_streets_has_no_ways_to_compare(intake: Intake) -> None:
+    assert review_period(intake.database, DISPATCHER, ReviewPeriod(**a_mixed_week(intake))).ways == ()

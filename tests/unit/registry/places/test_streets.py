@@ -133,7 +133,7 @@ def test_a_roster_settles_a_village_by_its_town_or_is_refused():
 
 
 def enact(places, plan, on):
-    outcome = Outcome(District(places, {}, {}, {}, frozenset()), plan, on, {})
+    outcome = Outcome(District(places, {}, {}, {}, {}), plan, on, {})
     return outcome, {**places, **outcome.tree.changed}
 
 
@@ -172,10 +172,10 @@ def test_a_reorganisation_gives_each_community_its_street_and_can_be_undone(plan
 
 @pytest.mark.parametrize(("ended", "places"), [("s1", [("c1",)]), ("s2", [])])
 def test_a_remit_keeps_a_street_that_goes_on_and_the_communities_of_one_that_ends(ended, places):
-    remit = Remit(kind=RemitKind.STREET, supervisor="DDC", places=("s1",), categories=())
-    office = Department(code="BS", name_zh="北山镇政府", name_en="-", remit=remit)
+    remit = Remit(kind=RemitKind.PROPERTY, supervisor="DDC", places=("s1",), categories=())
+    company = Department(code="BS", name_zh="北山物业", name_en="-", remit=remit)
     outcome, _ = enact(PLACES, ReorganisationPlan(ended=(Ending(place=ended, heir="c3"),)), ON)
-    assert [each.remit.places for each in redraw_remits([office], outcome.tree)] == places
+    assert [each.remit.places for each in redraw_remits([company], outcome.tree)] == places
 
 
 def test_the_articles_reform_abolishes_the_street_and_undoing_it_brings_the_street_back():

@@ -73,6 +73,12 @@ const formatMove = (before: string | null, after: string | null): string =>
         <b>{{ affectedCounts[index] ?? '…' }}</b>
       </dd>
     </div>
+    <div v-if="preview.office_orders">
+      <dt class="soft">{{ t.officeOrders }}</dt>
+      <dd>
+        <b>{{ preview.office_orders }}</b>
+      </dd>
+    </div>
   </dl>
   <div class="both">
     <section v-for="{ phase, rows, columns, atDistrict, totals } in tables" :key="phase" class="card">

@@ -21,7 +21,7 @@ const load = () =>
       api.get('/organisation/staff'),
       api.get('/directory'),
       id ? api.get(url('/reorganisations/{reorganisation_id}/file', { reorganisation_id: id })) : null,
-      ...(['street', 'community', 'grid', 'building'] as const).map(tier =>
+      ...(['district', 'street', 'community', 'grid', 'building'] as const).map(tier =>
         api.get(url('/reference/places', { tier })),
       ),
     ])
@@ -30,7 +30,7 @@ const load = () =>
     const changedPlaces = [...moved, ...ended, ...renamed].map(({ place }) => place)
     const findCommunity = (code: string): string => {
       const place = places.find(each => each.code === code)
-      return place && !isUnit(place) ? findCommunity(place.parent!) : code
+      return place?.parent && !isUnit(place) ? findCommunity(place.parent) : code
     }
     const existingUnits = file?.public.effects?.units.filter(unit => unit.before) ?? []
     const units = [...new Set([...changedPlaces.map(findCommunity), ...existingUnits.map(unit => unit.code)])].sort()

@@ -34,10 +34,20 @@ const toOption = (each: { code: string; name_zh: string; name_en: string }) => (
 })
 const newUnits = computed(() => plan.founded.filter(({ code }) => code))
 const isGrid = ({ sort }: { sort: string }) => sort !== COMMUNITY && sort !== OFFICE
+const isAffected = ({ code, parent }: PlaceView) => plan.units.includes(code) || plan.units.includes(parent!)
 const affectedUnits = computed(() => places.filter(({ code }) => plan.units.includes(code)))
-/** Possible destinations: new units, and affected ones that are not dissolved. */
+/** Possible destinations: new communities, and those that go on and are affected or in an affected street. */
 const destinationCommunities = computed(() =>
-  [...newUnits.value.filter(unit => !isGrid(unit)), ...affectedUnits.value.filter(survives)].map(toOption),
+  [
+    ...newUnits.value.filter(({ sort }) => sort === COMMUNITY),
+    ...places.filter(each => each.tier === 'community' && isAffected(each) && survives(each)),
+  ].map(toOption),
+)
+const destinationStreets = computed(() =>
+  [
+    ...newUnits.value.filter(({ sort }) => sort === OFFICE),
+    ...places.filter(each => each.tier === 'street' && survives(each)),
+  ].map(toOption),
 )
 const destinationGrids = computed(() =>
   [
@@ -134,7 +144,14 @@ async function save() {
       :key="unit.code"
       :model-value="plan"
       :unit="unit"
-      v-bind="{ places, staff, listings, communities: destinationCommunities, grids: destinationGrids }"
+      v-bind="{
+        places,
+        staff,
+        listings,
+        streets: destinationStreets,
+        communities: destinationCommunities,
+        grids: destinationGrids,
+      }"
     />
     <div class="card">
       <CheckboxField v-model="plan.pooled" :label="t.pooled" :hint="t.pooledHow" />

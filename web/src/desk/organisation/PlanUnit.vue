@@ -10,26 +10,54 @@ import DestinationSelect from './DestinationSelect.vue'
 import { isUnit, type PlanFields } from './plan'
 import { t } from './words'
 
-/** The plan for one community or street office, with its grids, staff and rooms. */
+/** The plan for one community or street office, with its communities or grids, its staff and its rooms. */
 const props = defineProps<{
   unit: PlaceView
   places: PlaceView[]
   staff: MemberOfStaff[]
   listings: Listing[]
+  streets: Option[]
   communities: Option[]
   grids: Option[]
 }>()
 const plan = defineModel<PlanFields>({ required: true })
 const childPlaces = (code: string): PlaceView[] => props.places.filter(each => each.parent === code && !isUnit(each))
-const staff = computed(() => props.staff.filter(({ community, grid }) => community === props.unit.code && !grid))
+/** A community that has a section of its own is decided there. */
+const ownCommunities = computed(() =>
+  props.places.filter(each => each.parent === props.unit.code && isUnit(each) && !plan.value.units.includes(each.code)),
+)
+const staff = computed(() =>
+  props.staff.filter(
+    ({ community, grid, office_of }) => !grid && [community, ...(office_of ?? [])].includes(props.unit.code),
+  ),
+)
 const rooms = computed(() => props.listings.filter(({ community }) => community === props.unit.code))
 /** Turn places into choices: `move CODE` moves something there, `end CODE` dissolves it into that place. */
 const destinations = (verb: 'move' | 'end', options: Option[], excluded: string | null = null): Option[] =>
   options
     .filter(({ value }) => value !== excluded)
     .map(({ value, label }) => ({ value: `${verb} ${value}`, label: (verb === 'end' ? t.endsFor : t.goesTo)(label) }))
+/** Return the other streets that a community may join, and the district unless that governs it already. */
+function listParents({ parent }: PlaceView): Option[] {
+  const district = props.places.find(each => each.tier === 'district' && each.code !== parent)
+  const directly = district ? [{ value: `move ${district.code}`, label: t.directly }] : []
+  return [...directly, ...destinations('move', props.streets, parent)]
+}
+const fates = computed(() =>
+  props.unit.tier === 'street'
+    ? [
+        ...destinations('end', props.streets, props.unit.code),
+        ...props.communities.map(({ value, label }) => ({ value: `end ${value}`, label: t.endsDirectly(label) })),
+      ]
+    : [...listParents(props.unit), ...destinations('end', props.communities, props.unit.code)],
+)
 const staffDestinations = computed(() => [
   ...destinations('move', props.communities),
+  // A new street has no office yet.
+  ...destinations(
+    'move',
+    props.streets.filter(({ value }) => plan.value.founded.some(({ code }) => code === value)),
+  ),
   ...departments.value
     .filter(each => !each.removed)
     .map(each => ({ value: `department ${each.code}`, label: t.goesTo(nameOf(each)) })),
@@ -52,7 +80,7 @@ const renamedPlaces = computed(() =>
           v-model="plan.fates[unit.code]"
           :subject="nameOf(unit)"
           :default-label="t.stays"
-          :options="destinations('end', communities, unit.code)"
+          :options="fates"
         />
       </div>
     </header>
@@ -64,6 +92,15 @@ const renamedPlaces = computed(() =>
     </div>
     <div class="parts">
       <ul class="rows">
+        <li v-for="community in ownCommunities" :key="community.code" class="wrap apart">
+          <span class="name">{{ nameOf(community) }}</span>
+          <DestinationSelect
+            v-model="plan.fates[community.code]"
+            :subject="nameOf(community)"
+            :default-label="t.withHeir"
+            :options="listParents(community)"
+          />
+        </li>
         <li v-for="grid in childPlaces(unit.code)" :key="grid.code">
           <div class="wrap apart">
             <span class="name">{{ nameOf(grid) }}</span>
@@ -125,7 +162,7 @@ const renamedPlaces = computed(() =>
             v-model="plan.rooms[room.listing_id]"
             :subject="room.name"
             :default-label="t.withHeir"
-            :options="destinations('move', communities)"
+            :options="destinations('move', [...communities, ...streets])"
           />
         </li>
       </ul>

@@ -32,6 +32,7 @@ import PeriodPicker from './PeriodPicker.vue'
 import { sumWork } from './rest'
 import Results from './Results.vue'
 import { formatPeriod, readReview, readWorkload } from './review'
+import WayTable from './WayTable.vue'
 import { t } from './words'
 import WorkloadTable from './WorkloadTable.vue'
 
@@ -253,6 +254,7 @@ usePageClass('has-report')
               :period="period"
               :total="districtTotals"
             />
+            <WayTable v-if="reviews?.shown.ways?.length" :ways="reviews.shown.ways" />
           </div>
           <section>
             <h3>

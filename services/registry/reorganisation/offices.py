@@ -1,0 +1,68 @@
+"""What a reorganisation does to street offices: they begin, end and return with their streets. Pure."""
+
+from collections.abc import Collection, Mapping
+
+from msgspec.structs import replace
+
+from contracts.registry.events import Tier
+from contracts.registry.remits import RemitKind
+from services.registry.places.organisation.department import Department
+from services.registry.places.organisation.street_offices import follow_streets
+from services.registry.reorganisation.remits import redraw_remits
+from services.registry.reorganisation.tree import TreeChange
+
+
+class Offices:
+    """The departments after a plan.
+
+    An office that ends goes on naming its street, so that it returns if the street does. `streets` has the
+    street of every office, and `heirs` the office or community that gets the staff of each one that ends.
+    """
+
+    def __init__(
+        self, before: Mapping[str, Department], tree: TreeChange, district_wide: Collection[str]
+    ) -> None:
+        self._tree = tree
+        found = {code: self._follow_street(each) for code, each in before.items()}
+        found |= {each.code: each for each in redraw_remits(found.values(), tree)}
+        going_on = (each for each in tree.changed.values() if not each.valid_to)
+        found |= {each.code: each for each in follow_streets(going_on, tree.before, found, district_wide)}
+        self.changed = [each for code, each in found.items() if each != before.get(code)]
+        self.working = {code for code, each in found.items() if not each.removed}
+        self.streets = {code: own[0] for code, each in found.items() if (own := self._list_streets(each))}
+        of_street = {
+            street: code for code in sorted(self.working) for street in self._list_streets(found[code])
+        }
+        self.heirs = {
+            code: of_street.get(heir, heir)
+            for code, street in self.streets.items()
+            if code not in self.working and (heir := tree.heirs.get(street))
+        }
+
+    def get_place(self, unit: str | None) -> str | None:
+        """Return the street of an office, and any other unit as it is."""
+        return self.streets.get(unit or "", unit)
+
+    def list_changed_units(self) -> set[str]:
+        """Return the communities and streets that change, with the offices of those streets."""
+        units = set(self._tree.list_changed_units())
+        return units | {office for office, street in self.streets.items() if street in units}
+
+    def _list_streets(self, department: Department) -> tuple[str, ...]:
+        if department.remit is None or department.remit.kind is not RemitKind.STREET:
+            return ()
+        places = (
+            self._tree.after.get(each) or self._tree.before.get(each) for each in department.remit.places
+        )
+        return tuple(each.code for each in places if each and each.tier is Tier.STREET)
+
+    def _follow_street(self, office: Department) -> Department:
+        own = self._list_streets(office)
+        if office.remit is None or all(
+            code in self._tree.before and code in self._tree.after for code in own
+        ):
+            return office
+        if not any(code in self._tree.after for code in own):
+            return replace(office, removed=True, remit=replace(office.remit, places=own))
+        rest = tuple(code for code in office.remit.places if code not in own or code in self._tree.after)
+        return replace(office, removed=False, remit=replace(office.remit, places=rest))
