@@ -123,10 +123,11 @@ def test_a_street_finds_the_repairs_of_its_area_and_no_complaint_about_itself(sc
         )
         posted(dispatcher, f"/cases/{declared}/accused", {"accused_department": office})
         scene.change(dispatcher, f"/cases/{filed}/classification", {"category": CATEGORY})
-        # Not even their ids may show, in a list or in a live update.
-        patch.setitem(scene.words, "complaint", (*COMPLAINT, declared, filed))
+        # The repair's id is public, as that of any broken lamp is; the declared complaint's is not.
+        patch.setitem(scene.words, "complaint", (*COMPLAINT, declared))
         patch.setitem(scene.ids, "case_id", [*scene.ids["case_id"], declared, filed])
         assert_finds(scene, "street", OWN_CASE | MERGED_CASE)
+        assert filed.encode() not in scene.readers["street"].streamed()
     assert_finds(scene, "street", set())
 
 

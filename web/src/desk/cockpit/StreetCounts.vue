@@ -11,6 +11,7 @@ import { t } from './words'
 defineProps<{ street: string }>()
 const { overview } = readOverview()
 
+const total = computed(() => (overview.value ? countNow(overview.value, 'cases') : 0))
 const counts = computed(() => {
   const units = overview.value?.departments ?? []
   const ledBy = (name: string, department: string) => ({
@@ -19,8 +20,8 @@ const counts = computed(() => {
     to: currentCasesUrl({ department }),
   })
   const local = [ledBy(t.ledBy.own, account.value?.department ?? ''), ledBy(t.ledBy.community, COMMUNITY_DEPARTMENT)]
-  const sum = (rows: { open: number }[]) => rows.reduce((total, { open }) => total + open, 0)
-  return [...local, { name: t.ledBy.others, open: sum(units) - sum(local), to: undefined }]
+  const rest = local.reduce((left, { open }) => left - open, total.value)
+  return [...local, { name: t.ledBy.others, open: rest, to: undefined }]
 })
 </script>
 
@@ -28,7 +29,7 @@ const counts = computed(() => {
   <section v-if="overview" class="street-counts">
     <header>
       <h2>{{ t.areaOpen(nameOfCode(street)) }}</h2>
-      <a :href="currentCasesUrl({})">{{ t.cases(String(countNow(overview, 'cases'))) }}</a>
+      <a :href="currentCasesUrl({})">{{ t.cases(String(total)) }}</a>
     </header>
     <component :is="to ? 'a' : 'p'" v-for="{ name, open, to } in counts" :key="name" class="count" :href="to">
       <strong>{{ open }}</strong>
