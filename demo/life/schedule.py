@@ -20,6 +20,7 @@ from demo.life import (
     proceedings,
     service,
     setup,
+    streets,
     votes,
 )
 from demo.life.election import BY_ELECTION, WHOLE_COMMITTEE
@@ -69,8 +70,18 @@ _SCHEDULE: tuple[tuple[int, float, tuple[Part, ...]], ...] = (
             proceedings.conclude,
         ),
     ),
-    (-8, 9.9, (doors.report_ignored, incident.begin, proceedings.follow_up, proceedings.complain)),
-    (-8, 11.8, (incident.finish, proceedings.sign_complaint)),
+    (
+        -8,
+        9.9,
+        (
+            doors.report_ignored,
+            incident.begin,
+            proceedings.follow_up,
+            proceedings.complain,
+            streets.report_first,
+        ),
+    ),
+    (-8, 11.8, (incident.finish, proceedings.sign_complaint, streets.sign_first)),
     (
         -2,
         10.7,
@@ -82,12 +93,20 @@ _SCHEDULE: tuple[tuple[int, float, tuple[Part, ...]], ...] = (
             service.take_applications,
             canvass.start_gas_check,
             proceedings.answer_complaint,
+            streets.carry_on,
         ),
     ),
     (
         -1,
         16.6,
-        (care.make_round, doors.report_new, disputes.record, household.ask_for_more, burst_main.begin),
+        (
+            care.make_round,
+            doors.report_new,
+            disputes.record,
+            household.ask_for_more,
+            burst_main.begin,
+            streets.hand_in,
+        ),
     ),
 )
 # These need no date in the past, so nobody waits for them. None may cause an order: the departments would
