@@ -33,6 +33,6 @@ class Remit(msgspec.Struct, frozen=True, kw_only=True):
     """The categories that a department leads in its own places."""
 
     kind: RemitKind
-    supervisor: Annotated[Code, described("The bureau that gets its late and returned orders.")]
+    supervisor: Annotated[Code, described("The bureau that gets complaints, and a company's late orders.")]
     places: Annotated[tuple[Code, ...], described("Streets, communities, grids or buildings.")]
     categories: tuple[Code, ...]

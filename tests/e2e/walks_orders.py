@@ -286,5 +286,42 @@ def answered_for_a_unit(trail: Trail) -> None:
         trail.orders.add(Row(state, "command", "answer_for_unit", state))
 
 
+@walks(
+    orders="""
+        offered command pass_down offered
+        signed command pass_down signed
+        suspended command pass_down suspended
+        signed command submit_draft signed
+        signed command send_draft_back signed
+        signed command approve_draft signed
+    """
+)
+def passed_down_and_reviewed(trail: Trail) -> None:
+    case_id = trail.report(category=None, grid="c12-g01")
+    trail.take(DISPATCHER, case_id, "classification", {"category": "0202", "lead": "YLJD", "written": True})
+    order_id = trail.offered(case_id, "case.classified")
+    order, review = f"/department/orders/{order_id}", {"review_on": trail.day(5).isoformat()}
+    trail.by_hand(order_id, "offered command sign signed", "passing", {"community": "c11"})
+    trail.orders.add(Row("offered", "command", "pass_down", "offered"))
+    trail.by_hand(
+        order_id, "signed command ask_suspension signed", "suspension", {"reason": "season"} | review
+    )
+    trail.decide(order_id, "signed command grant_suspension suspended", "suspension/grant", review)
+    trail.by_hand(order_id, "suspended command pass_down suspended", "passing")
+    trail.decide(order_id, "suspended command resume signed", "resumption")
+    trail.by_hand(order_id, "signed command pass_down signed", "passing", {"community": "c12"})
+
+    def submit() -> dict[str, str]:
+        post = partial(trail.person("committee-c12").post, f"{order}/completion", _written_result(trail))
+        trail.moved(order_id, "signed command submit_draft signed", post)
+        return {"result_id": trail.person("officer-yljd").get(order).json()["draft"]["result_id"]}
+
+    trail.by_hand(
+        order_id, "signed command send_draft_back signed", "draft/return", submit() | {"reason": REASON}
+    )
+    trail.by_hand(order_id, "signed command complete completed", "draft/approval", submit())
+    trail.orders.add(Row("signed", "command", "approve_draft", "signed"))
+
+
 def _written_result(trail: Trail) -> dict[str, object]:
     return {"text": WORDS, "contact": {"at": trail.now(), "channel": "phone"}}

@@ -14,6 +14,7 @@ import CaseRail from './desk/CaseRail.vue'
 import DeskTimeline from './desk/DeskTimeline.vue'
 import StageProgress from './desk/StageProgress.vue'
 import { t } from './desk/words'
+import InsideUnit from './drafts/InsideUnit.vue'
 import CasePlace from './handling/CasePlace.vue'
 import CaseHold from './queue/CaseHold.vue'
 import { addedSinceResult, redirectNumbers, actorName, type TimelineLine } from './timeline'
@@ -124,6 +125,7 @@ function onBarDone(name: string, receipt: unknown) {
       <Standing />
       <AddedSince v-if="view && allows(view, 'pass_check')" :added="addedSinceResult(timelineLines)" />
       <div class="report"><Report :shows-text="isTooLongForHeading" /></div>
+      <InsideUnit v-if="order" :order="order" />
       <CasePlace v-if="view && !view.incident_id && allows(view, 'correct_place')" :view="view" />
       <slot :lines="timelineLines" />
       <DeskTimeline v-if="timelineLines.length" :lines="timelineLines" />

@@ -5,6 +5,7 @@ import type { CaseView, DepartmentOrder } from '../api/types'
 import { procedureOf } from '../district/procedures/procedureOf'
 import { hasRole } from '../session/session'
 import { mayRing } from './absence/absences'
+import InsideUnit from './drafts/InsideUnit.vue'
 import Facts from './Facts.vue'
 import PhoneHeader from './PhoneHeader.vue'
 import { isPassedToUser } from './steering/marks'
@@ -77,6 +78,7 @@ const otherOrders = computed(() =>
       <CaseProgressButton v-if="view && !order?.sandbox" :view="view" />
       <ReadAloud v-if="!order" :text="readAloudText" />
     </div>
+    <InsideUnit v-if="order" :order="order" />
     <CheckForm v-if="view && offersCheck" :case="view" :lines="timelineLines" />
     <CallReporter v-if="order && mayRing(view)" :order="order" :anonymous="!!view?.anonymous" />
     <SupervisorActions

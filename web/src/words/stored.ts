@@ -4,6 +4,7 @@ export const SENTENCES = [
   '承办单位超期未办结，自动转主管部门。 Not done in time; passed to the supervising bureau.',
   '承办单位已退回，自动转主管部门。 Returned; passed to the supervising bureau.',
   '此事改由主管部门办理。 The supervising bureau takes this over.',
+  '此事由区指导中心另行安排。 The guidance centre will decide who handles this.',
   '纠纷尚未解决。 The dispute is not settled.',
   '此事件已撤销，已有的上报将分别办理。 This incident was called off. Its reports are handled one by one.',
   '已处理完毕，并经现场核查。 The work is done and was checked on site.',

@@ -16,7 +16,7 @@ from services.registry.places.organisation.department_names import list_former_n
 from services.registry.places.organisation.names import find_streets, normalise_street_name
 from services.registry.places.organisation.place import Place
 
-# Its late and returned orders go to the centre, until the district names a bureau.
+# Complaints about it go to the centre, until the district names a bureau.
 NEW_REMIT = Remit(kind=RemitKind.STREET, supervisor="DDC", places=(), categories=())
 
 _OFFICE = re.compile(r"\w{1,12}?(街道(办事处|办)?|(?<=[镇乡])(人民)?政府)|(?P<short>\w{1,12}(办事处|[镇乡]))")

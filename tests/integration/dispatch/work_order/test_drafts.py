@@ -4,6 +4,7 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
 
+import msgspec
 import pytest
 
 from chassis.context import Context
@@ -189,16 +190,8 @@ def test_a_private_matter_or_a_danger_is_not_passed_down(database: Database, cas
 def test_a_village_loses_a_case_that_turns_private(database: Database) -> None:
     open_street(database)
     pass_to(database, "c02")
-    fields = {
-        name: getattr(classified(), name)
-        for name in ("case_id", "number", "community", "grid", "cycle", "reporter_id", "at")
-    }
-    hear(
-        database,
-        CaseConfidentialityChanged(
-            **fields, category="0202", restriction=Restriction(audience=CaseAudience.CENTRE)
-        ),
-    )
+    private = classified(restriction=Restriction(audience=CaseAudience.CENTRE))
+    hear(database, msgspec.convert(msgspec.to_builtins(private), CaseConfidentialityChanged))
     assert (todos(database, VILLAGE), [each.passed_to for each in todos(database, STREET)]) == ([], [None])
     with pytest.raises(UnknownOrder):
         view(database, VILLAGE)

@@ -108,7 +108,8 @@ useKeys(() =>
           name="reason"
           :label="t.reason"
           rows="2"
-          v-bind="SendDraftBackLimits.reason"
+          :maxlength="SendDraftBackLimits.reason.maxlength"
+          :hint="t.reasonReaders"
           required
         />
       </AppForm>

@@ -116,7 +116,8 @@ useKeys(() =>
         v-model="values.text"
         name="text"
         :label="t.instruction"
-        v-bind="PassDownOrderLimits.text"
+        :maxlength="PassDownOrderLimits.text.maxlength"
+        :hint="t.instructionReaders"
         optional
       />
       <BarButtons v-if="isUnsigned" rank="review">

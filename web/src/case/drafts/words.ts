@@ -9,6 +9,7 @@ const zh = {
   vacant: (name: string): string => `${name}没有账号，收不到工单。请电话通知，并由本单位代为答复。`,
   answerBy: (when: string): string => `答复期限：${when}`,
   instruction: '办理要求',
+  instructionReaders: '谁能看到：本单位和该村（社区）。',
   signAndPass: (name: string): string => `签收并转派${name && `到${name}`}`,
   passTo: (name: string): string => `转派${name && `到${name}`}`,
   passAgain: '改派其他村（社区）',
@@ -36,6 +37,7 @@ const zh = {
   approved: '已审核通过并办结。',
   sendBack: '退回重办',
   reason: '退回原因',
+  reasonReaders: '谁能看到：本单位和答复的一方。',
   sentBackNow: '已退回重办。',
 
   review: '答复审核',
@@ -56,6 +58,7 @@ const en: typeof zh = {
   vacant: name => `${name} has no account and will not see the order. Call them, and answer for them.`,
   answerBy: when => `Answer by ${when}`,
   instruction: 'Instruction',
+  instructionReaders: 'Your unit and that community read this.',
   signAndPass: name => `Sign and pass down${name && ` to ${name}`}`,
   passTo: name => `Pass down${name && ` to ${name}`}`,
   passAgain: 'Pass to another',
@@ -83,6 +86,7 @@ const en: typeof zh = {
   approved: 'Approved and completed.',
   sendBack: 'Send back',
   reason: 'What has to change',
+  reasonReaders: 'Your unit and the author read this.',
   sentBackNow: 'Sent back.',
 
   review: 'Review of answers',

@@ -5,7 +5,6 @@ import { CaseOrigin } from '../../care/lazyComponents'
 import { hasRole } from '../../session/session'
 import { formatDateTime } from '../../time/format'
 import StatusSummary from '../StatusSummary.vue'
-import { isOpen } from '../steering/marks'
 import { redirectNumbers } from '../timeline'
 import { t } from '../words'
 import { useCase } from './state'
@@ -17,8 +16,6 @@ const TakeoverNotice = defineAsyncComponent(() => import('../handling/TakeoverNo
 const RedirectNotice = defineAsyncComponent(() => import('../handling/RedirectNotice.vue'))
 const OrderSupervision = defineAsyncComponent(() => import('../steering/OrderSupervision.vue'))
 const CentreSupervision = defineAsyncComponent(() => import('../steering/CentreSupervision.vue'))
-const Passing = defineAsyncComponent(() => import('../drafts/Passing.vue'))
-const Draft = defineAsyncComponent(() => import('../drafts/Draft.vue'))
 const PlanNotice = defineAsyncComponent(() => import('../plan/PlanNotice.vue'))
 const Proceeding = defineAsyncComponent(() => import('../proceedings/Proceeding.vue'))
 const ResultWarnings = defineAsyncComponent(() => import('../doubts/ResultWarnings.vue'))
@@ -76,8 +73,6 @@ const hasChangedHands = computed(
   <p v-if="nextStep" class="unprinted" role="status">
     <strong>{{ nextStep }}</strong>
   </p>
-  <Passing v-if="order && isOpen(order) && (order.passing || allows(order, 'pass_down'))" :order="order" />
-  <Draft v-if="order?.draft" :key="order.draft.result_id" :order="order" :draft="order.draft" />
   <PlanNotice v-if="subject.state === 'suspended'" :orders="orders" />
   <Proceeding
     v-if="view && hasProceeding"

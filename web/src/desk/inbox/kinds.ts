@@ -64,6 +64,8 @@ export interface Kind {
 const casePage = (id: string): string => `/cases/${id}`
 const within = (prefix: string) => (id: string) => prefix + id
 const at = (address: string) => () => address
+/** A street needs no label with its own name in it. */
+const villageOf = ({ passed_to: code }: Todo, names: TodoPage['names']) => named(names, code).replace(/^.* › /, '')
 const incidentPage = within('/desk/incidents#')
 const triageTask: Loader = () => import('../triage/TaskPane.vue')
 const visit: Loader = () => import('../visits/VisitPane.vue')
@@ -99,7 +101,7 @@ export const KINDS: Record<TodoKind, Kind> = {
     canTick: todo => todo.state === 'offered',
     facts: (todo, names) => [
       todo.state !== 'signed' && words.orderStates[todo.state ?? ''],
-      todo.passed_to && t.passedTo(named(names, todo.passed_to)),
+      todo.passed_to && t.passedTo(villageOf(todo, names)),
       todo.crew,
       areaOfCase(todo) || todo.address,
     ],
@@ -109,7 +111,7 @@ export const KINDS: Record<TodoKind, Kind> = {
     chip: 'reviews',
     page: casePage,
     pane: order,
-    facts: (todo, names) => [todo.passed_to ? named(names, todo.passed_to) : areaOfCase(todo) || todo.address],
+    facts: (todo, names) => [villageOf(todo, names) || areaOfCase(todo) || todo.address],
   },
   approval: { icon: Stamp, chip: 'approvals', page: casePage, pane: approval },
   redirect: { icon: ArrowRightLeft, chip: 'approvals', page: casePage, pane: approval },
