@@ -243,7 +243,7 @@ def add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
         authors = (found.handed_in_by if found else None, party.draft.by if party.draft else None)
         others = {party.assignee, *authors} - {own, None}
         workers |= others
-        if others and party.department == COMMUNITY_WORK:
+        if others and (party.department == COMMUNITY_WORK or party.passing):
             # Dispatch does not know which posts they hold in their community.
             roles |= {Role.CLERK, Role.GRID_WORKER}
     fields = {"workers": tuple(sorted(filter(None, workers))), "worker_roles": tuple(sorted(roles))}

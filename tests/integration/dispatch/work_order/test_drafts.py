@@ -152,6 +152,7 @@ def test_a_villages_answer_is_hidden_until_the_street_approves_it(database: Data
     completed = data_of(sent(database)[-1])
     assert (completed["passed_to"], completed["handler_id"]) == ("c02", VILLAGE.subject)
     assert set(completed["workers"]) == {VILLAGE.subject, STREET.subject}
+    assert "clerk" in completed["worker_roles"]
 
 
 @pytest.mark.parametrize("heir", ["c03", None])
