@@ -327,12 +327,13 @@ test('Q narrows the reports by words that stay out of every address', async () =
   expect([location.href, ...list.received.map(({ path }) => path)].join()).not.toContain('leak')
 })
 
-test('one key gives a report to the street office of its place, and the next report keeps its own lead', async () => {
-  const reports = [report('a', 1, { street_office: 'QSZ' }), report('b', 2)]
+test('one key gives a report to its street office, and leaves an unlikely category to the dispatcher', async () => {
+  const suggestions = ['b1', 'b2'].map(category => ({ category, share: 0.3 }))
+  const reports = [report('a', 1, { street_office: 'QSZ' }), report('b', 2, { street_office: 'BSZ', suggestions })]
   await showTodos(Triage, { todos: [], reports }).opens('a')
-  await pressKeys('p', '1', 'p', '1')
+  await pressKeys('p', 'p', '2')
   expect([...pendingDecisions.values()].map(({ body }) => body)).toMatchObject([
     { category: 'a1', lead: 'QSZ' },
-    expect.not.objectContaining({ lead: 'QSZ' }),
+    { category: 'b2', lead: 'BSZ' },
   ])
 })

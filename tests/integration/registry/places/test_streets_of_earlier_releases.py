@@ -109,7 +109,7 @@ def test_streets_get_offices_unless_cases_would_go_to_them_unasked(url, upgraded
     with upgraded.engine.begin() as connection:
         connection.execute(sa.text("DELETE FROM outbox"))
         connection.execute(sa.text(PLANNED_CATEGORY), {"definition": json.dumps(planned)})
-    migrate(url, MIGRATIONS)
+    migrate(url, MIGRATIONS, to="0111")
     with upgraded.writing(Context.for_system()) as uow:
         new = [each for each in list_all_departments(uow.connection) if each.code not in ("ALL", "PART")]
     check_departments(new)

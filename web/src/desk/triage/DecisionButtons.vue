@@ -37,6 +37,18 @@ function describeLead({ category, lead }: Suggestion): string {
       <KeyCap :of="`${index + 1}`" />
     </button>
     <button
+      v-if="choices.streetOffice && !decisions.lead"
+      type="button"
+      class="button suggestion"
+      @click="choices.giveToStreet"
+    >
+      <span>
+        {{ t.giveTo(choices.streetOffice.name) }}
+        <small>{{ choices.streetCategory ? named(queue.names, choices.streetCategory) : t.thenCategory }}</small>
+      </span>
+      <KeyCap of="p" />
+    </button>
+    <button
       type="button"
       class="button"
       :class="choices.isConfident ? 'plain' : 'main'"
@@ -50,10 +62,6 @@ function describeLead({ category, lead }: Suggestion): string {
     <button v-if="decisions.lead" type="button" class="button plain" @click="choices.openDialog('lead')">
       {{ t.ledBy(decisions.lead.name) }}
       <KeyCap of="l" />
-    </button>
-    <button v-else-if="choices.streetOffice" type="button" class="button plain" @click="choices.toggleStreetOffice">
-      {{ t.giveTo(choices.streetOffice.name) }}
-      <KeyCap of="p" />
     </button>
     <button v-if="queue.ticked.length > 1" type="button" class="button plain" @click="choices.startMerge">
       {{ t.mergeSelected }}

@@ -72,7 +72,12 @@ function finishSplit() {
   </Sheet>
   <Sheet v-bind="sheetProps('lead')" :title="t.chooseLead">
     <p v-if="leadless">{{ t.askLead }}</p>
-    <Finder :items="leads" :label="tableWords.columns.department" @chosen="setLead" />
+    <Finder
+      :items="leads"
+      :first="firstTarget?.street_office ? [firstTarget.street_office] : []"
+      :label="tableWords.columns.department"
+      @chosen="setLead"
+    />
   </Sheet>
   <Sheet v-bind="sheetProps('refusal')" :title="t.refuse"><RefusalForm @refuse="refuse" /></Sheet>
   <Sheet v-bind="sheetProps('question')" :title="t.ask">

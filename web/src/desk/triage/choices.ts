@@ -2,6 +2,7 @@ import { computed, proxyRefs, ref, watch } from 'vue'
 import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { procedureOf } from '../../district/procedures/procedureOf'
+import { categories } from '../../session/session'
 import { useKeys } from '../../ui/keys'
 import { named } from '../../words/words'
 import { useTriage } from './state'
@@ -60,9 +61,16 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     return undefined
   })
 
-  function toggleStreetOffice(): void {
-    const office = streetOffice.value
-    if (office) decisions.lead = decisions.lead?.key === office.key ? undefined : office
+  /** The first suggestion, if it is likely enough to go to the street office unasked, and that may lead it. */
+  const streetCategory = computed(() => {
+    const category = categories.value.find(({ code }) => code === suggestions.value[0]?.category)
+    const isOrdinary = category?.urgency !== 'U' && ['repair', 'dispute'].includes(category?.procedure ?? 'repair')
+    return isConfident.value && isOrdinary ? suggestions.value[0]!.category : undefined
+  })
+
+  function giveToStreet(): void {
+    decisions.lead = streetOffice.value
+    if (streetCategory.value) classify(streetCategory.value)
   }
 
   function startMerge(): void {
@@ -81,9 +89,7 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     { keys: ['s'], name: () => t.split, handler: () => openDialog('split', canSplit.value) },
     { keys: ['l'], name: () => t.chooseLead, handler: () => openDialog('lead') },
   ])
-  useKeys(() =>
-    streetOffice.value ? [{ keys: ['p'], name: () => t.toStreetOffice, handler: toggleStreetOffice }] : [],
-  )
+  useKeys(() => (streetOffice.value ? [{ keys: ['p'], name: () => t.toStreetOffice, handler: giveToStreet }] : []))
 
   return proxyRefs({
     suggestions,
@@ -97,6 +103,7 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     openDialog,
     startMerge,
     streetOffice,
-    toggleStreetOffice,
+    streetCategory,
+    giveToStreet,
   })
 }

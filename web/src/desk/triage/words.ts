@@ -89,6 +89,7 @@ const zh = {
 
   toStreetOffice: '交给属地街道（镇）',
   giveTo: (unit: string) => `交给${unit}`,
+  thenCategory: '再选类别',
   chooseLead: '指定主办部门',
   noLead: '主办部门待定',
   askLead: '这个类别还没有主办部门。请选一个，以后系统会照此推荐。',
@@ -190,6 +191,7 @@ const en: typeof zh = {
 
   toStreetOffice: 'Give it to the street office of its place',
   giveTo: unit => `Give to ${unit}`,
+  thenCategory: 'then choose a category',
   chooseLead: 'Choose the lead department',
   noLead: 'no lead yet',
   askLead: 'This category has no lead yet. Choose one, and it is suggested from then on.',
