@@ -189,6 +189,7 @@ STREET = LocalLead(
         ({}, {"street_leads": False}, LEAD),
         ({"community": "c09"}, {}, LEAD),
         ({"text": "找了街道三次都没人管"}, {}, BUREAU),
+        ({"text": "找了镇政府三次都没人管"}, {}, BUREAU),
         ({}, {"urgency": Urgency.URGENT}, LEAD),
         ({"text": "投诉街道"}, {"traits": Traits(procedure=Procedure.PETITION)}, LEAD),
     ],

@@ -11,7 +11,7 @@ from services.intake.reference.values import Category, LocalLead
 
 _CALLED = {
     RemitKind.PROPERTY: re.compile("物业|物管|保安|门卫|管家|property|management|caretaker", re.IGNORECASE),
-    RemitKind.STREET: re.compile("街道|街办|办事处|street office", re.IGNORECASE),
+    RemitKind.STREET: re.compile("街道|街办|办事处|[镇乡](人民)?(政府|长|干部)|street office", re.IGNORECASE),
 }
 _BLAME = re.compile(
     "投诉|举报|不作为|推诿|控告|告状|[不没无未]有?人?(管|理|来|修|给|处理|解决|回|接|负责)|没用|无果|没下文|拖[着了延]|推[脱托]"
