@@ -16,7 +16,7 @@ from contracts.registry.remits import RemitKind
 from services.intake.case.model.states import Step
 from services.intake.case.model.tables import timeline
 from services.intake.figures import models
-from services.intake.figures.formulas import REPORTED, Figure, get_formula
+from services.intake.figures.formulas import OVERALL, REPORTED, Figure, get_formula
 from services.intake.figures.reads import Period, build_contribution
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 from services.intake.reference import repository as reference
@@ -69,7 +69,7 @@ def compare_ways(
 def _select_totals(period: Period, places: Regrouping, now: datetime) -> Query:
     reported, on_time, satisfaction = (
         build_contribution(Scope.DISTRICT, WHOLE_DISTRICT, get_formula(name), period, places, now=now)
-        for name in (REPORTED, Figure.ON_TIME, Figure.SATISFACTION)
+        for name in (REPORTED, Figure.ON_TIME, OVERALL)
     )
     offered_at, signed_at, answered_at = _TIMES.c
     columns = {

@@ -15,7 +15,7 @@ const ROWS: [name: () => string, cell: (way: WayFigures) => string][] = [
   [() => t.toSigning, way => formatMedian(way.signing)],
   [() => t.toAnswer, way => formatMedian(way.answering)],
   [() => figureWords.names.on_time, way => formatRateWithCounts(way.on_time)],
-  [() => figureWords.names.satisfaction, way => formatRateWithCounts(way.satisfaction)],
+  [() => figureWords.names.overall_satisfaction, way => formatRateWithCounts(way.satisfaction)],
 ]
 </script>
 

@@ -2,7 +2,7 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../../api/action'
 import { isFinalRefusal } from '../../api/call'
-import type { SheetFault, SheetReport } from '../../api/types'
+import type { SheetFault } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { canDownload } from '../../lib/capabilities'
 import { formatDateTime } from '../../time/format'
