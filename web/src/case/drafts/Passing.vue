@@ -68,7 +68,7 @@ function takeBack() {
 }
 
 useKeys(() =>
-  showsForm.value && !bar?.openForms.value ? [{ keys: ['g'], name: () => label.value, handler: submit }] : [],
+  showsForm.value && !bar?.openForms.value ? [{ keys: ['z'], name: () => label.value, handler: submit }] : [],
 )
 </script>
 
@@ -123,7 +123,7 @@ useKeys(() =>
       <BarButtons v-if="isUnsigned" rank="review">
         <button type="button" class="button main" :disabled="form.busy" @click="submit">
           {{ label }}
-          <KeyCap v-if="bar" of="g" />
+          <KeyCap v-if="bar" of="z" />
         </button>
       </BarButtons>
     </AppForm>
