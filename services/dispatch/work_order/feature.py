@@ -23,6 +23,7 @@ from services.dispatch.work_order import (
     city_deadlines,
     counts,
     deadline_queries,
+    draft_handlers,
     handlers,
     models,
     queries,
@@ -30,7 +31,6 @@ from services.dispatch.work_order import (
     timer_handlers,
     todos,
 )
-from services.dispatch.work_order.drafts import handlers as draft_handlers
 from services.dispatch.work_order.drafts import queries as draft_queries
 from services.dispatch.work_order.matters import MATTERS
 from services.dispatch.work_order.replies import outcomes

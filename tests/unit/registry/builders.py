@@ -36,7 +36,7 @@ _CODES = ("140303", "s01", "c01", "c01-g01", "c01-g01-b01", "c01-g01-b01-d1", "c
 
 
 def a_place(tier: Tier = Tier.DISTRICT, **changes: Any) -> Place:
-    """The district, its street s01, or its own community c01, and so on down to the household c01-g01-b01-d1-h101."""
+    """The district, its street s01, or its own community c01, and so on down to a household."""
     codes = dict(zip(Tier, _CODES, strict=True))
     parents = dict(zip(Tier, (None, *_CODES), strict=False)) | {Tier.COMMUNITY: "140303"}
     given = {"code": codes[tier], "parent": parents[tier], "tier": tier}

@@ -16,9 +16,8 @@ from contracts.dispatch import drafts
 from contracts.intake.events import CaseCategoryCorrected, CaseHandlingChanged
 from contracts.vocabulary import SuspensionReason
 from services.dispatch.responsibility.repository import Departments
-from services.dispatch.work_order import handlers, offering, requests, routes
+from services.dispatch.work_order import draft_handlers, handlers, offering, requests, routes
 from services.dispatch.work_order.corrections import handlers as corrections
-from services.dispatch.work_order.drafts import handlers as draft_handlers
 from services.dispatch.work_order.drafts.approvers import ChosenApprovers
 from services.dispatch.work_order.lifecycle import ORDER, TABLE, State, Step
 from services.dispatch.work_order.repository import Cases, Orders
