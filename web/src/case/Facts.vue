@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { CaseView, OrderView } from '../api/types'
+import { UNKNOWN_PLACE } from '../district/placeLabel'
 import { mapLink } from '../map/link'
 import OnMap from '../map/OnMap.vue'
 import { wideScreen } from '../router/router'
@@ -40,8 +41,10 @@ function describeTicket(ticket: NonNullable<CaseView['city_ticket']>): string {
   return parts.filter(Boolean).join(' · ')
 }
 
-/** An incident's card shows its area; its main case has only the first grid. */
-const hasPlace = computed(() => props.view?.incident_id !== props.subject.case_id)
+const isIncident = () => props.view?.incident_id === props.subject.case_id
+const awaitsFoundPlace = () => props.subject.grid === UNKNOWN_PLACE && !!props.view?.mention && !props.view.address
+/** An incident's card shows its area, and the field of the place shows one that the words name. */
+const hasPlace = computed(() => !isIncident() && !awaitsFoundPlace())
 
 /** A fact, with a second line of less weight. */
 interface Fact {
@@ -143,7 +146,7 @@ dt:lang(en) {
   font-size: var(--size-s);
 }
 .in-rail dt:lang(zh) {
-  width: 3.2em;
+  width: 4em;
   min-width: 0;
 }
 dd {

@@ -219,7 +219,7 @@ const zh = {
   } as Record<string, string>,
   closures: {
     satisfied: '上报人已评价。',
-    anonymous: '上报人未留联系方式，核查通过后结案。',
+    anonymous: '上报人未留联系方式，不回访，直接结案。',
     conference: '联席会议决定不再办理。',
     unreachable: '没有联系上上报人。',
     self: '已当场解决。',
@@ -609,7 +609,7 @@ const en: typeof zh = {
   },
   closures: {
     satisfied: 'The reporter has rated it.',
-    anonymous: 'Closed after the check, as the reporter left no contact details.',
+    anonymous: 'Closed without a return visit, as the reporter left no contact details.',
     conference: 'The joint conference decided against further work.',
     unreachable: 'The reporter could not be reached.',
     self: 'Settled on the spot.',
