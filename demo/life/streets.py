@@ -5,7 +5,6 @@ from typing import Any, NamedTuple
 from demo.actors import Actors
 from demo.district.streets import CABLES
 from demo.life.setting import DISPATCHER, Days
-from demo.pictures import PAPER
 
 _OFFICER = "officer-yljd"
 
@@ -59,7 +58,8 @@ def _report(actors: Actors, days: Days, report: _Report) -> dict[str, Any]:
 
 def _answer(actors: Actors, login: str, order: dict[str, Any], text: str) -> None:
     contact = {"at": order["offered_at"], "channel": "phone", "note": "已告知上报人。"}
-    result = {"text": text, "contact": contact, "evidence": [actors.upload(login, PAPER)]}
+    photo = actors.upload(login, f"cables-after-{order['community']}")
+    result = {"text": text, "contact": contact, "evidence": [photo]}
     actors.post(login, f"{_get_path(order)}/completion", result)
 
 

@@ -154,7 +154,8 @@ def _map_dissolved_streets(heirs: dict[str, str | None], uow: UnitOfWork) -> dic
 def move_all(database: Database) -> None:
     """Move the open cases of all changed places, also one that raced with the change or was reopened."""
     with database.reading() as connection:
-        changes, streets = load_grid_changes(connection), dict(connection.execute(_HEIRS_OF_STREETS).all())
+        changes = load_grid_changes(connection)
+        streets = {row[0]: row[1] for row in connection.execute(_HEIRS_OF_STREETS)}
     if not (changes or streets):
         return
     with database.writing(Context.for_system()) as uow:
