@@ -321,6 +321,7 @@ def passed_down_and_reviewed(trail: Trail) -> None:
     )
     trail.by_hand(order_id, "signed command complete completed", "draft/approval", submit())
     trail.orders.add(Row("signed", "command", "approve_draft", "signed"))
+    trail.case_when(case_id, "checked")
 
 
 def _written_result(trail: Trail) -> dict[str, object]:
