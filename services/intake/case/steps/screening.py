@@ -1,5 +1,6 @@
 """中心先看: the centre reads the texts of residents, guests and callers before local staff do. Pure."""
 
+import re
 from collections.abc import Callable
 from uuid import UUID
 
@@ -16,6 +17,10 @@ from services.intake.case.model.states import UNRESOLVED, By, Step
 from services.intake.case.steps.local_leads import finds_fault
 
 _WORDS = ("text", "answer", "reason")
+# 街道 stands for its office, unless a village, an estate or a road follows.
+_STREET_ALONE = re.compile(
+    "街道(?![^不没未的我们把对在给向和与及说让到将反，。]{1,6}([村路街巷]|[社小]区))|[镇乡]的?干部"
+)
 _RELAYED_STEPS = REPORTERS_STEPS | {Step.RECORD_DISSATISFIED, Step.REOPEN}
 
 
@@ -38,7 +43,7 @@ def screen_report(case: Case, staff: tuple[str, ...]) -> Case:
     has_post = case.privacy.names_post or names_post(case.report.text) or _names_staff(case, staff)
     is_doubtful = case.classification.category is None or has_post or case.unheard
     unread = is_doubtful and case.classification.urgency is not Urgency.URGENT
-    blames = case.privacy.blames_street or _blames_street(case.report.text)
+    blames = case.privacy.blames_street or _blames_street(case.report.text, lambda: staff)
     privacy = replace(case.privacy, unread=unread, names_post=has_post, blames_street=blames)
     return case.with_changes(privacy=privacy)
 
@@ -87,7 +92,8 @@ def screen_step(
         case.privacy,
         unread=case.privacy.unread or (waits and is_moved),
         names_post=case.privacy.names_post or has_post,
-        blames_street=case.privacy.blames_street or (is_public and any(map(_blames_street, texts))),
+        blames_street=case.privacy.blames_street
+        or (is_public and any(_blames_street(each, load_staff) for each in texts)),
         # A dispatcher has released what she had read, and not a danger that is told of later.
         shared=case.privacy.shared and not (is_public and said and case.danger.alarm != before.danger.alarm),
         held=held and _extend_held(held, step, before, said, waits=waits),
@@ -105,8 +111,11 @@ def mark_as_read(case: Case) -> dict[str, object]:
     return {} if privacy == case.privacy else {"privacy": privacy}
 
 
-def _blames_street(text: str) -> bool:
-    return names_street(text) and finds_fault(text)
+def _blames_street(text: str, load_staff: Callable[[], tuple[str, ...]]) -> bool:
+    """Return whether a text finds fault and names the street, other than in an address, or local staff."""
+    return finds_fault(text) and bool(
+        names_street(text) or _STREET_ALONE.search(text) or names_person(text, load_staff())
+    )
 
 
 def _names_staff(case: Case, staff: tuple[str, ...]) -> bool:
