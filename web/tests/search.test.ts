@@ -23,6 +23,7 @@ const found = (groups: object = {}) =>
   json({ ...Object.fromEntries([...GROUPS, 'more', 'missing'].map(name => [name, []])), names: {}, ...groups })
 const OTHER_ANSWERS: Record<string, object> = {
   '/reference/places?tier=community&ended=true': { items: [{ code: 'c02', name_zh: '段南沟' }] },
+  '/reference/places?tier=street&ended=true': { items: [] },
   '/reference/departments': { items: [] },
   '/offices/c02': { centre: { name: { zh: '段南沟' }, number: '0000-0000102' }, grids: [] },
   '/district': { phones: [{ label: '区指导中心', number: '0000-0000100' }] },

@@ -83,8 +83,9 @@ test.each(STEPS_OF_THE_LOOP)('the form of %s has all its fields, and sends them'
     { view, step },
     { '/cases/c': caseView(), '/media': { media_id: 'm' } },
   )
-  // A check that passes needs a reason only against an objection.
-  const offered = answers.filter(([name]) => `${step}.${name}` !== 'pass_check.reason')
+  // A check that passes needs a reason only against an objection, and a case has only one other way of handling.
+  const notAsked = ['pass_check.reason', 'change_handling.written']
+  const offered = answers.filter(([name]) => !notAsked.includes(`${step}.${name}`))
   for (const [name, value] of offered) {
     await form.find(`[data-field="${name}"]`)
     if (!(name in given)) await form.fill(`[data-field="${name}"] .input`, String(value))

@@ -58,7 +58,7 @@ function onDrop(event: DragEvent) {
 
 /** A browser knows no type for a file of WPS. */
 const formatName = (type: string): string =>
-  /word|wps|works|octet|^$/.test(type) ? 'Word' : type.split('/').pop()!.toUpperCase()
+  /word|wps|works|octet|^$/.test(type) ? t.wordFile : type.split('/').pop()!.toUpperCase()
 const describeFile = ({ type, size }: MediaFile): string => `${formatName(type)} · ${Math.ceil(size / KB)} KB`
 </script>
 

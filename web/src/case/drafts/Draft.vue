@@ -44,7 +44,7 @@ async function approve() {
 }
 
 const isSendingBack = ref(false)
-const refusal = useForm({ draft: `send back ${result_id}`, initial: { reason: '' } })
+const refusal = useForm({ draft: `send-back ${result_id}`, initial: { reason: '' } })
 
 async function sendBack() {
   const body = { result_id, reason: refusal.values.reason.trim() }

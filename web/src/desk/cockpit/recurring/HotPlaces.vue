@@ -77,7 +77,8 @@ const shown = computed(() => chosenRow.value ?? (wideScreen.matches ? rows.value
 </template>
 
 <style scoped>
-.kind :deep(:is(h2, h3)),
+.kind :deep(h2),
+.kind :deep(h3),
 .how {
   padding: var(--gap-3) var(--gap-3) 0;
 }
