@@ -10,6 +10,7 @@ import { MINUTE_MS } from '../time/clock'
 import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 import type { Names } from './names'
+import { wayWords } from './wayWords'
 import { t } from './words'
 
 /** Shows a case's place, category and department. `view` is null once the case has moved to another department. */
@@ -71,7 +72,10 @@ const facts = computed(() => {
       ? { name: t.place, lines: [address, grid, note], link: address ? props.placeLink : undefined }
       : { name: words.where, lines: [[grid, address, note].filter(Boolean).join(' ')] },
     { name: words.category, lines: [subject.category && names.category(subject.category, at)] },
-    { name: t.handling, lines: subject.written ? [t.written, props.isWorkOpen && t.writtenHow] : [] },
+    {
+      name: wayWords.handling,
+      lines: subject.written ? [wayWords.written, props.isWorkOpen && wayWords.writtenHow] : [],
+    },
     { name: t.lead, lines: [view?.lead && names.department(view.lead, view.updated_at)] },
     isInRail
       ? { name: t.source, lines: source }

@@ -8,6 +8,7 @@ import { SENTENCES } from '../words/stored'
 import { words } from '../words/words'
 import { t as absenceWords } from './absence/words'
 import type { Names } from './names'
+import { wayWords } from './wayWords'
 import { t } from './words'
 
 /** One timeline event, formatted for display. */
@@ -41,7 +42,7 @@ export const describeContact = (channel: string, when: string): string =>
 /** Formatters for the other details, in display order. Unlisted details are not shown. */
 const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Names) => string> = {
   automatic: () => t.facts.automatic,
-  written: value => (value === 'true' ? t.written : t.onSite),
+  written: value => (value === 'true' ? wayWords.written : wayWords.onSite),
   from_category: (code, { at }, names) => t.facts.fromCategory(names.category(code, at)),
   category: (code, { at }, names) => names.category(code, at),
   taken_from: (code, { at }, names) => t.facts.takenFrom(names.department(code, at)),

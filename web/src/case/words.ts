@@ -34,11 +34,6 @@ const zh = {
   nothingLeft: '没有需要您做的。',
   recorded: '已提交',
 
-  handling: '办理方式',
-  onSite: '现场处置',
-  written: '书面答复',
-  writtenHow: '不需要照片和现场核查，答复后直接回访。',
-
   // The six steps
   course: '办理进度',
   alarmLimit: '5分钟内',
@@ -419,10 +414,6 @@ const en: typeof zh = {
   recorded: 'Submitted',
 
   course: 'Progress',
-  handling: 'Handling',
-  onSite: 'On site',
-  written: 'Written answer',
-  writtenHow: 'It needs no photo or check on site. The return visit follows the answer.',
   alarmLimit: 'within 5 minutes',
   ahead: [
     '',

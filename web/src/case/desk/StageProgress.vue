@@ -6,6 +6,7 @@ import { stateName } from '../../district/procedures/words'
 import { formatAs, formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
 import { stageEntries, awaitsDangerDecision } from '../course'
+import { wayWords } from '../wayWords'
 import { t } from '../words'
 import { t as deskWords } from './words'
 
@@ -74,7 +75,7 @@ function toneOf(index: number) {
       <b v-if="index === awaited && awaitsUser" class="unprinted">{{ deskWords.awaitsYou }}</b>
       <template v-if="!entry && view.step && index + 1 >= view.step">
         <span v-if="index === HANDING_OVER && awaitsHandingOver">{{ stateName(view) }}</span>
-        <span v-else-if="index === HANDING_OVER && view.written">{{ t.written }}</span>
+        <span v-else-if="index === HANDING_OVER && view.written">{{ wayWords.written }}</span>
         <span v-else-if="index === 1 && awaitsDangerDecision(view)">{{ t.alarmLimit }}</span>
         <span v-else-if="index !== awaited || !awaitsUser">{{ (own?.ahead ?? t.ahead)[index] }}</span>
       </template>

@@ -14,6 +14,7 @@ import FilePicker from '../../steps/FilePicker.vue'
 import RepeatedPhotos from '../../steps/RepeatedPhotos.vue'
 import { t as stepWords } from '../../steps/words'
 import { words } from '../../words/words'
+import { wayWords } from '../wayWords'
 import { t } from '../words'
 
 /** 办结: submits an order's result. Works offline. With `isPart`, a co-handler completes its own part. */
@@ -69,7 +70,7 @@ async function complete() {
 <template>
   <AppForm class="card" :form="form" :action="complete" :submit-label="submitLabel">
     <h2>{{ t.completeAsk }}</h2>
-    <p v-if="order.written" class="soft">{{ t.writtenHow }}</p>
+    <p v-if="order.written" class="soft">{{ wayWords.writtenHow }}</p>
     <p v-if="order.draft?.evidence.length" class="soft">{{ stepWords.keepsFiles }}</p>
     <FilePicker v-if="order.written" id="evidence" v-model="files.evidence" />
     <Photos v-else v-model="files.evidence" />

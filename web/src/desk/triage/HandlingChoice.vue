@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { t } from '../../case/words'
+import { wayWords } from '../../case/wayWords'
 import KeyCap from '../../ui/KeyCap.vue'
 
 /** 办理方式: work on site or a written answer. */
@@ -7,16 +7,16 @@ const isWritten = defineModel<boolean>({ required: true })
 </script>
 
 <template>
-  <div class="handling unprinted" role="group" :aria-label="t.handling">
+  <div class="handling unprinted" role="group" :aria-label="wayWords.handling">
     <p class="head">
-      <strong>{{ t.handling }}</strong>
+      <strong>{{ wayWords.handling }}</strong>
       <KeyCap of="b" />
     </p>
     <div class="ways">
-      <button type="button" :aria-pressed="!isWritten" @click="isWritten = false">{{ t.onSite }}</button>
-      <button type="button" :aria-pressed="isWritten" @click="isWritten = true">{{ t.written }}</button>
+      <button type="button" :aria-pressed="!isWritten" @click="isWritten = false">{{ wayWords.onSite }}</button>
+      <button type="button" :aria-pressed="isWritten" @click="isWritten = true">{{ wayWords.written }}</button>
     </div>
-    <p v-if="isWritten" class="soft">{{ t.writtenHow }}</p>
+    <p v-if="isWritten" class="soft">{{ wayWords.writtenHow }}</p>
   </div>
 </template>
 

@@ -1,5 +1,5 @@
 import { computed, proxyRefs, ref, watch } from 'vue'
-import { t } from '../../case/words'
+import { wayWords } from '../../case/wayWords'
 import { categories } from '../../session/session'
 import { useKeys } from '../../ui/keys'
 import { useTriage } from './state'
@@ -20,7 +20,7 @@ export function useHandling(suggested: () => string | undefined) {
     (ids, before) => ids.some(id => before.includes(id)) || (chosen.value = undefined),
   )
   useKeys([
-    { keys: ['b'], name: () => t.handling, handler: () => isOffered.value && (chosen.value = !isWritten.value) },
+    { keys: ['b'], name: () => wayWords.handling, handler: () => isOffered.value && (chosen.value = !isWritten.value) },
   ])
 
   return proxyRefs({ chosen, isOffered, isWritten })
