@@ -1,0 +1,1 @@
+import{M as e}from"./controls-bff6.js";import{l as t}from"./incidentArea-4c4e.js";var n=[`building`,`grid`,`community`];function r(e,t){let n=new Set(e.filter(e=>e.building).map(e=>e.grid));return[...new Set(e.flatMap(e=>e[t]??(n.has(e.grid)?[]:e.grid)))].sort()}var i=({supply:n=`none`,category:r})=>n===`none`?e(r):t.outages[n];export{i as n,r,n as t};

@@ -1,0 +1,1 @@
+import{D as e,E as t}from"./controls-bff6.js";import{Jr as n}from"./common-b544.js";function r(r){let i=t(r).pop();return i?n(i):e(r)}export{r as t};

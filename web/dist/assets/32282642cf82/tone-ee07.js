@@ -1,0 +1,1 @@
+import{B as e}from"./controls-bff6.js";var t=[`closed`,`archived`],n=[`merged`,`refused`,`cancelled`,`classified`,`in_progress`];function r(r){return t.includes(r.state)?`good`:n.includes(r.state)&&!e(r)?void 0:`wait`}export{r as t};

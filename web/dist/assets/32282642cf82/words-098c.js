@@ -1,0 +1,1 @@
+import{Gr as e}from"./common-b544.js";var t=e({by:e=>`${e}居民委员会`,byElectionCommittee:e=>`${e}居民选举委员会`},{by:e=>`Residents’ committee of ${e}`,byElectionCommittee:e=>`Election committee of ${e}`});export{t};

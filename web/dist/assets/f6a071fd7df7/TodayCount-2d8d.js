@@ -1,1 +1,0 @@
-import{Ti as e,Wi as l,_a as s,ji as c,pa as i,ur as a,wi as o}from"./common-b544.js";import{n}from"./prefetch-fe83.js";import{r,t}from"./tasks-7c91.js";var u={key:0},d=c({__name:`TodayCount`,setup(c){let{today:d}=t();return r().then(a).then(()=>n(!0)).then(r),(c,a)=>i(d).length?(l(),e(`span`,u,s(i(d).length),1)):o(``,!0)}});export{d as default};

@@ -1,1 +1,0 @@
-function e(e,t){var n;let r=e.find(e=>e.key===t);return r?e.some(e=>e!==r&&e.name===r.name)?(n=r.path)!=null&&n.length?[...r.path,r.name].join(` › `):`${r.name} ${r.number??``}`.trim():r.name:t}export{e as t};
