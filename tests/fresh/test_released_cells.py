@@ -130,6 +130,8 @@ def close(district: District, case_id: str) -> None:
 
 def without_additions(path, answer, before):
     """An upgrade adds emergency categories, steps, a figure, a demo's company and streets, and no more."""
+    if isinstance(answer, dict) and "names" in answer:
+        answer = answer | {"names": without_streets(answer["names"], before.get("names", {}))}
     if path.startswith("/figures?"):
         known = {each["figure"] for group in before["groups"] for each in group["figures"]}
         answer = answer | {"groups": [without_new_figures(each, known) for each in answer["groups"]]}
@@ -147,6 +149,11 @@ def without_additions(path, answer, before):
     if path.startswith("/department/orders/") and answer["case"] is not None:
         return answer | {"case": without_new_steps(answer["case"], before["case"])}
     return answer
+
+
+def without_streets(names, before):
+    """A place under a street is shown with the place above it."""
+    return {code: before.get(code) if " › " in name["zh"] else name for code, name in names.items()}
 
 
 def without_new_figures(group, known):
