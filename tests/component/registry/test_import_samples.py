@@ -19,7 +19,7 @@ from ops.commands.people import sample_
 from services.registry.residents.imports import units
 from services.registry.residents.imports.addresses.placing import Written, resolve_homes
 from services.registry.residents.imports.columns import Faults
-from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
+from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.newcomer import parse_newcomer
 from services.registry.residents.imports.sample import build_sample
 from tests.unit.registry.residents.test_addresses import a_directory
@@ -56,7 +56,9 @@ def test_a_sample_is_read_column_by_column_once_it_is_filled_in(kind: ImportKind
     found, faults = table(kind, filled_in(kind)), Faults()
     assert len(found.lines) == 2
     assert None not in [column.name for column in found.columns]
-    rows = {line.number: Written._make(line.text(name) or "" for name in ADDRESS) for line in found.lines}
+    rows = {
+        line.number: Written._make(line.text(name) or "" for name in Written._fields) for line in found.lines
+    }
     (home,) = set(resolve_homes(rows, a_directory(), faults, community=None).values())
     lines = [
         line._replace(cells={**line.cells, "code": Cell(home), "household": Cell(home)})

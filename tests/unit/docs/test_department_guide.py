@@ -23,6 +23,8 @@ CODE = re.compile(r"^\| (?:[\d, ]+ \| )?((?:`[a-z_]+`(?:, )?)+) \|", re.MULTILIN
 NAMED = re.compile(r"`(department\.[a-z_.]+\.v1)`")
 # The dispatcher's alone: no department asks what these refuse.
 DISPATCHERS = {"not_asked", "not_current"}
+# Refuses passing down and approving, which only people do; software completes directly.
+AT_THE_DESK = {"forbidden"}
 
 
 def fenced(guide: str, *languages: str) -> list[str]:
@@ -65,7 +67,7 @@ def test_every_code_is_a_public_one_and_every_refusal_of_a_step_is_explained(gui
     named = [each for module in (errors, guards, result) for each in vars(module).values()]
     refusals = [each for each in named if isinstance(each, type) and issubclass(each, Refusal)]
     assert len(refusals) > 25
-    assert {each.code for each in refusals} - DISPATCHERS <= explained
+    assert {each.code for each in refusals} - DISPATCHERS - AT_THE_DESK <= explained
 
 
 def test_the_kit_has_words_for_every_refusal_of_a_step(guide: str) -> None:

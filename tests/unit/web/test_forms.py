@@ -27,6 +27,10 @@ MADE_BY_HAND = {
     Step.SEND_PAPERS: "case/application/SendPapers.vue: a photo for each missing paper",
     Step.REPORT: "phone/Report.vue: there is no case yet that could offer it",
     Step.SETTLE_ON_SPOT: "phone/Report.vue: a report that is settled at once",
+    work_order.Step.PASS_DOWN: "case/drafts/Passing.vue: the village is chosen on the order",
+    work_order.Step.SUBMIT_DRAFT: "the form of a completion, sent by somebody who needs approval",
+    work_order.Step.APPROVE_DRAFT: "case/drafts/Draft.vue: one press",
+    work_order.Step.SEND_DRAFT_BACK: "case/drafts/Draft.vue: a reason",
 }
 OF_A_MEETING = dict.fromkeys(command.method for command in commands_in(conference))
 WITH_OWN_COMPONENT = {

@@ -1,9 +1,9 @@
 """Which reports are kept from the street in which they lie."""
 
 import pytest
-from tests.unit.intake.builders import a_case
 
 from services.intake.case.steps.screening import screen_report
+from tests.unit.intake.builders import a_case
 
 
 @pytest.mark.parametrize(

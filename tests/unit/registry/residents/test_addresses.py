@@ -18,7 +18,7 @@ from services.registry.residents.imports.addresses.directory import Directory, S
 from services.registry.residents.imports.addresses.placing import Written, resolve_homes
 from services.registry.residents.imports.addresses.preview import preview_new_places
 from services.registry.residents.imports.columns import Faults
-from services.registry.residents.imports.layouts import ADDRESS, LAYOUTS
+from services.registry.residents.imports.layouts import LAYOUTS
 from services.registry.residents.imports.plan import fill_lines
 
 TODAY = date(2026, 6, 1)
@@ -67,7 +67,7 @@ def placed(text: str, directory: Directory | None = None, community: str | None 
     content = "\n".join([f"姓名,{heading}", *(f"某人,{row}" for row in rows)]).encode()
     table = read(content, LAYOUTS[ImportKind.PERSONS], max_rows=100, max_bytes=10**6)
     written = {
-        line.number: Written._make(line.text(name) or "" for name in ADDRESS)
+        line.number: Written._make(line.text(name) or "" for name in Written._fields)
         for line in fill_lines(table, ImportKind.PERSONS)
     }
     homes = resolve_homes(written, directory, faults, community=community)
