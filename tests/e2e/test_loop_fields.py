@@ -67,7 +67,7 @@ ASKED = {
     for operation in OPERATIONS.values()
     if operation.path.startswith(LOOP) and operation.name not in OTHER_OPERATIONS
     for field in asked_by(operation)
-}
+} - {"classify_case.grid"}  # chosen and found in `tests/integration/intake/case/test_places.py`
 RELAYED = {
     f"{step.operation}.{name}"
     for steps in RELAYS.values()
