@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed } from 'vue'
+import { computed, provide } from 'vue'
 import { useQuery } from '../../../api/query'
 import { url } from '../../../api/routes'
 import type { HotPlace } from '../../../api/types'
@@ -8,6 +8,7 @@ import { useChoice } from '../../../router/choice'
 import { wideScreen } from '../../../router/router'
 import { addDays, localDay } from '../../../time/calendar'
 import Chips from '../../../ui/Chips.vue'
+import { SECTION_HEADING } from '../../../ui/layout/heading'
 import PageSection from '../../../ui/layout/PageSection.vue'
 import Listing from '../../../ui/Listing.vue'
 import { toOptions } from '../../../ui/options'
@@ -20,6 +21,8 @@ import { t } from './words'
 // 热点地点: the estates and villages with the most cases.
 
 defineSlots<{ tabs(): unknown }>()
+// The lists stand directly under the page's title.
+provide(SECTION_HEADING, 'h2')
 const KINDS = ['estates', 'villages'] as const
 const { chosen, choose } = useChoice()
 const PERIODS = ['days30', 'month', 'lastMonth', 'year'] as const
@@ -78,7 +81,6 @@ const shown = computed(() => chosenRow.value ?? (wideScreen.matches ? rows.value
 
 <style scoped>
 .kind :deep(h2),
-.kind :deep(h3),
 .how {
   padding: var(--gap-3) var(--gap-3) 0;
 }
