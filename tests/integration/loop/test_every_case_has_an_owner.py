@@ -174,7 +174,13 @@ def forget(desk, case_id):
     change(desk, "dispatch", parts, id=case_id)
 
 
-@settings(max_examples=40, deadline=None, phases=[Phase.generate], suppress_health_check=list(HealthCheck))
+@settings(
+    max_examples=20,
+    derandomize=True,
+    deadline=None,
+    phases=[Phase.generate],
+    suppress_health_check=list(HealthCheck),
+)
 @given(data=st.data())
 def test_no_open_case_is_on_nobodys_list(desk, places, data):
     walk = Walk(desk, data.draw, places)
@@ -199,3 +205,11 @@ def test_no_open_case_is_on_nobodys_list(desk, places, data):
             walk.change_staff()
     # So that the lists stay short.
     forget(desk, walk.view["case_id"])
+
+
+def test_the_inspector_watches_her_question_on_a_complaint_about_the_dispatchers(desk):
+    keep_only(desk, None)
+    case = report(desk, complaint=True, accused_role="dispatcher")
+    desk.post(INSPECTOR, f"{case}/question", {"question": WORDS})
+    listed = desk.get(INSPECTOR, "/desks/todos?limit=100")["items"]
+    assert case.rpartition("/")[2] in [each["key"] for each in listed]

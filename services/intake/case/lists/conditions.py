@@ -24,11 +24,13 @@ from chassis.principal import COMMUNITY_WORK
 from contracts.categories import Purpose
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import STAFF, CaseAudience, Procedure
+from contracts.vocabulary import Role
 from services.intake.case.access.authority import restrict_to_own_cases
 from services.intake.case.access.conditions import is_handled_by, is_in_audience, is_overseen_by, is_taken_by
 from services.intake.case.lifecycle import guards
 from services.intake.case.lists.filters import Cursor, Filters
 from services.intake.case.model.expressions import (
+    ACCUSED_ROLE,
     AWAITS_WINDOW,
     DANGER_RANK,
     IS_CONFIDENTIAL,
@@ -254,11 +256,17 @@ def _awaits_follow_up(account: UUID, roles: frozenset[str]) -> Condition:
         ),
         sa.or_(wait.waits_for == sa.any_(own_roles), wait.also_for.bool_op("?|")(own_roles)),
     )
+    # An inspector watches an open question in place of the dispatchers whom the case accuses.
+    watches_question = (
+        sa.and_(c.state == inline(State.AWAITING_REPORTER), inline(Role.DISPATCHER) == ACCUSED_ROLE)
+        if Role.INSPECTOR in roles
+        else sa.false()
+    )
     has_worked_on_it = has_key(json_at(c.interests, "workers"), sa.literal(str(account), sa.Text))
     would_ask_self = sa.and_(c.state == inline(State.CHECKED), equals(c.reporter_id, account))
     return sa.and_(
         IS_OPEN,
-        waits_for_role.correlate(cases),
+        sa.or_(waits_for_role.correlate(cases), watches_question),
         has_worked_on_it.is_not(sa.true()),
         would_ask_self.is_not(sa.true()),
     )
