@@ -105,7 +105,7 @@ const GROUPS = {
   printing: ['district/Letterhead.vue', 'print/PrintButton.vue'],
   departures: ['decisions/departures/DepartureTag.vue'],
   dangers: ['danger/PendingDangers.vue'],
-  deadlines: ['case/queue/CaseHold.vue', 'case/queue/due.ts', 'case/wayWords.ts'],
+  deadlines: ['case/queue/CaseHold.vue', 'case/queue/due.ts', 'case/way/words.ts'],
   caseParts: ['case/incident/state.ts', 'case/names.ts', 'case/pictures.ts', 'case/words.ts'],
   desks: ['desk/Frame.vue', 'desk/Panes.vue', 'desk/Rows.vue', 'desk/cases/address.ts'],
   queues: ['desk/queue/Queue.vue', 'desk/queue/queue.ts'],

@@ -10,7 +10,7 @@ import { MINUTE_MS } from '../time/clock'
 import { formatDateTime } from '../time/format'
 import { words } from '../words/words'
 import type { Names } from './names'
-import { wayWords } from './wayWords'
+import { wayWords } from './way/words'
 import { t } from './words'
 
 /** Shows a case's place, category and department. `view` is null once the case has moved to another department. */

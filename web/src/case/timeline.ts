@@ -8,7 +8,7 @@ import { SENTENCES } from '../words/stored'
 import { words } from '../words/words'
 import { t as absenceWords } from './absence/words'
 import type { Names } from './names'
-import { wayWords } from './wayWords'
+import { wayWords } from './way/words'
 import { t } from './words'
 
 /** One timeline event, formatted for display. */

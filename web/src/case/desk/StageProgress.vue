@@ -6,7 +6,7 @@ import { stateName } from '../../district/procedures/words'
 import { formatAs, formatDateTime } from '../../time/format'
 import { words } from '../../words/words'
 import { stageEntries, awaitsDangerDecision } from '../course'
-import { wayWords } from '../wayWords'
+import { wayWords } from '../way/words'
 import { t } from '../words'
 import { t as deskWords } from './words'
 

@@ -14,7 +14,7 @@ import FilePicker from '../../steps/FilePicker.vue'
 import RepeatedPhotos from '../../steps/RepeatedPhotos.vue'
 import { t as stepWords } from '../../steps/words'
 import { words } from '../../words/words'
-import { wayWords } from '../wayWords'
+import { wayWords } from '../way/words'
 import { t } from '../words'
 
 /** 办结: submits an order's result. Works offline. With `isPart`, a co-handler completes its own part. */

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { wayWords } from '../../case/wayWords'
+import { wayWords } from '../../case/way/words'
 import KeyCap from '../../ui/KeyCap.vue'
 
 /** 办理方式: work on site or a written answer. */

@@ -1,5 +1,5 @@
 import { computed, proxyRefs, ref, watch } from 'vue'
-import { wayWords } from '../../case/wayWords'
+import { wayWords } from '../../case/way/words'
 import { categories } from '../../session/session'
 import { useKeys } from '../../ui/keys'
 import { useTriage } from './state'

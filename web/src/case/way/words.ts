@@ -1,5 +1,5 @@
 // 办理方式, apart from the case's words: triage shows it before those have loaded.
-import { bilingual } from '../words/words'
+import { bilingual } from '../../words/words'
 
 const zh = {
   handling: '办理方式',
