@@ -24,7 +24,7 @@ from ops.errors import OperatorError
 from services.registry.demo import PASSWORD
 
 COMPLETION, REPORTING = "completion", "reporting"
-_DISTRICT_FIGURES = ("on_time", "rework", "response", "resolution", "satisfaction", "unreachable")
+_DISTRICT_FIGURES = ("on_time", "rework", "response", "resolution", "overall_satisfaction", "unreachable")
 _RETRY_FOR_S = 60.0
 _VERIFIER = REPOSITORY / "clients" / "verifier" / "src"
 Ratio = tuple[int, int]

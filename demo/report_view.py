@@ -17,7 +17,7 @@ _FIGURES = {
     "response": "响应率 contacted in time",
     "rework": "返工率 done again",
     "resolution": "解决率 resolved, as the reporters say",
-    "satisfaction": "满意率 satisfied",
+    "overall_satisfaction": "满意率 satisfied",
     "unreachable": "未联系上 could not be reached",
 }
 _YES, _NO = "[green]✓[/green]", "[red]✗[/red]"

@@ -57,11 +57,6 @@ FIGURES: Mapping[str, FigureDescription] = {
         ),
         ("评价{all}次（含并案），满意{part}次", "{part} satisfied of {all}, merged included"),
     ),
-    "satisfaction": _describe_figure(
-        ("回访满意率", "Satisfied at return visits"),
-        ("评4分或5分的回访÷有效回访", "return visits with a score of 4 or 5 ÷ valid return visits"),
-        ("有效回访{all}次，其中满意{part}次", "{part} satisfied of {all} asked"),
-    ),
     "resolution": _describe_figure(
         ("解决率", "Solved"),
         (

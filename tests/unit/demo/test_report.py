@@ -24,7 +24,7 @@ class ApiFigures:
     def __init__(self) -> None:
         self.communities = {code: self._figures(code) for code in COMMUNITIES}
         self.district = dict.fromkeys(
-            ("on_time", "rework", "response", "resolution", "satisfaction", "unreachable"), (9, 10)
+            ("on_time", "rework", "response", "resolution", "overall_satisfaction", "unreachable"), (9, 10)
         )
         self.procedures = ProcedureCounts(
             disputes=205,
