@@ -1,15 +1,10 @@
 """Writes the results of tickets into the rows in which the city sent them."""
 
-import io
 from collections.abc import Container, Mapping, Sequence
 from datetime import datetime
 
-from openpyxl import Workbook
-from openpyxl.styles import Alignment, Font
-from openpyxl.utils import get_column_letter
-
 from chassis.local_time import SHANGHAI
-from chassis.spreadsheet import clean_xml_text
+from chassis.spreadsheet import Worksheet, write_workbook
 from chassis.tables.cells import Cell
 from contracts.intake.ticket_imports import SheetCause
 from contracts.intake.views.hotline import WITH_OUTCOME, TicketCase, TicketWithdrawal
@@ -54,7 +49,7 @@ REFUSALS = {
 }
 # Longer numbers would be shown as 1.38E+10.
 _SHORT_NUMBER = 9
-_MIN_WIDTH, _MAX_WIDTH = 8, 50
+_SHEET_NAME = "工单"
 
 
 def format_result(ticket: TicketCase, labels: Labels, *, result: str) -> tuple[str, ...]:
@@ -133,36 +128,19 @@ def write_into_sheet(
             # What somebody has written as a result stays until there is one of ours, or the city rejects it.
             if cells[index] or not is_result or number in returned:
                 grid[number, position] = Cell(cells[index])
-    return _write_workbook(grid, heading_row)
+    last_row = max(number for number, _ in grid)
+    rows = [[_to_value(grid.get((row, at))) for at in range(end + 1)] for row in range(1, last_row + 1)]
+    return write_workbook([Worksheet(_SHEET_NAME, rows, heading=heading_row - 1)])
 
 
 def write_list(results: Mapping[str, Sequence[str]]) -> bytes:
     """Return an .xlsx file with a row for each ticket's number, and its `results` under `HEADINGS`."""
-    table = [("工单编号", *HEADINGS), *((number, *cells) for number, cells in results.items())]
-    return _write_workbook(
-        {(row, at): Cell(text) for row, cells in enumerate(table, 1) for at, text in enumerate(cells)}, 1
-    )
+    rows = [("工单编号", *HEADINGS), *((number, *cells) for number, cells in results.items())]
+    return write_workbook([Worksheet(_SHEET_NAME, rows)])
 
 
-def _write_workbook(grid: Mapping[tuple[int, int], Cell], heading_row: int) -> bytes:
-    """Return the cells, keyed by row and column, as an .xlsx file."""
-    book, widths = Workbook(), dict[int, int]()
-    page, wrapped = book.worksheets[0], Alignment(wrap_text=True, vertical="top")
-    for (number, position), (original, numeric) in grid.items():
-        text = clean_xml_text(original)
-        cell = page.cell(number, position + 1)
-        if numeric and text.isdecimal() and len(text) <= _SHORT_NUMBER and text[0] != "0":
-            cell.value = int(text)
-        elif text:
-            # As text, so that nothing a caller has said becomes a formula.
-            cell.value, cell.data_type, cell.number_format = text, "s", "@"
-        if number == heading_row:
-            cell.font = Font(bold=True)
-        if number >= heading_row:
-            cell.alignment = wrapped
-            widths[position] = max(widths.get(position, _MIN_WIDTH), len(text.encode("gb18030")) + 2)
-    for position, width in widths.items():
-        page.column_dimensions[get_column_letter(position + 1)].width = min(width, _MAX_WIDTH)
-    file = io.BytesIO()
-    book.save(file)
-    return file.getvalue()
+def _to_value(cell: Cell | None) -> str | int:
+    """Return a cell as a number if the city's file had one there, and otherwise as text."""
+    text, numeric = cell or Cell("")
+    is_number = numeric and text.isdecimal() and len(text) <= _SHORT_NUMBER and text[0] != "0"
+    return int(text) if is_number else text

@@ -76,7 +76,8 @@ def test_a_sample_is_read_column_by_column_once_it_is_filled_in(kind: ImportKind
 @KINDS
 def test_the_columns_of_a_sample_keep_every_digit(kind: ImportKind) -> None:
     sheet: Worksheet = load_workbook(io.BytesIO(build_sample(kind))).worksheets[0]
-    assert {sheet.column_dimensions[cell.column_letter].number_format for cell in sheet[1]} == {"@"}
+    ranges = [each for each in sheet.column_dimensions.values() if each.number_format == "@"]
+    assert sum(each.max - each.min + 1 for each in ranges) == sheet.max_column
 
 
 def test_a_sample_explains_columns_that_are_read() -> None:
