@@ -16,7 +16,7 @@ vi.mock('../src/desk/Frame.vue', () => ({
 }))
 vi.mock('../src/phone/Frame.vue', () => import('../src/desk/Frame.vue'))
 
-const ALL = ['votes', 'funds', 'applications', 'care', 'partners', 'ranking']
+const ALL = ['votes', 'funds', 'applications', 'care', 'partners']
 let accounts = 0
 
 function sitDown(role: string, unused_parts: string[]) {

@@ -20,7 +20,7 @@ class OptionalPart(StrEnum):
     APPLICATIONS = "applications"  # 办事申请
     CARE = "care"  # 邻里守望和志愿者
     PARTNERS = "partners"  # 共建协议和党建
-    RANKING = "ranking"  # 社区排名
+    RANKING = "ranking"  # 社区排名: part of the public API, but weights decide whether units are ranked.
 
 
 class DistrictPhone(msgspec.Struct, frozen=True, kw_only=True):

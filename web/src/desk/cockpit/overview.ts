@@ -2,7 +2,7 @@ import { computed, onUnmounted } from 'vue'
 import { setOverviewListener } from '../../api/live'
 import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
-import type { GroupCount, Overview, RankedGroup } from '../../api/types'
+import type { Overview } from '../../api/types'
 import { nameOfPlace } from '../../district/figures/rows'
 import { nameOfCode } from '../../district/names'
 import { formatAs } from '../../time/format'
@@ -55,22 +55,6 @@ export function shortName(code: string): string {
   const shorten = (name: string) => name.replace(/\s?\(.*\)/, '').replace(/社区$| community$/, '')
   const name = shorten(nameOfPlace(code))
   return name.replace(shorten(nameOfCode(filterByOwnArea().community)), '').trim() || name
-}
-
-/** A community's or department's current counts and its rate. */
-export interface RankingRow extends GroupCount {
-  rate?: RankedGroup
-}
-
-/** Join counts with rates. Ranked groups come first, then those with too few cases for a rank. */
-export function rankingRows(groups: GroupCount[], rates: RankedGroup[]): RankingRow[] {
-  const counts = new Map(groups.map(each => [each.group, each]))
-  const ranked = rates.filter(({ group, denominator }) => denominator || counts.has(group))
-  const unranked = groups.filter(({ group }) => !rates.some(rate => rate.group === group))
-  return [
-    ...ranked.map(rate => ({ ...(counts.get(rate.group) ?? { group: rate.group, open: 0, late: 0, today: 0 }), rate })),
-    ...unranked,
-  ]
 }
 
 export const formatMonthDay = (day: string): string => formatAs(day, { month: 'short', day: 'numeric' })

@@ -6,15 +6,15 @@ import FigureLink from '../FigureLink.vue'
 import { currentCasesUrl } from '../links'
 import { t } from '../words'
 
-/** The places with open cases, in the order of their codes: a grid has one worker, so grids are never ranked. */
-defineProps<{ tier: 'community' | 'grid'; counts: GroupCount[] }>()
+/** The places or departments with open cases, in the order of their codes. Only the bulletin ranks units. */
+defineProps<{ tier: 'community' | 'grid' | 'department'; counts: GroupCount[] }>()
 </script>
 
 <template>
   <table class="table numeric">
     <thead>
       <tr>
-        <th scope="col">{{ t.tiers[tier] }}</th>
+        <th scope="col">{{ tier === 'department' ? t.unit : t.tiers[tier] }}</th>
         <th scope="col">{{ figureWords.names.open }}</th>
         <th scope="col">{{ figureWords.names.late }}</th>
       </tr>

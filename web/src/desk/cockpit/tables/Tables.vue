@@ -1,9 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { usesPart } from '../../../district/district'
 import { readNames } from '../../../district/names'
 import { useChoice } from '../../../router/choice'
-import { addDays } from '../../../time/calendar'
 import Chips from '../../../ui/Chips.vue'
 import PageLayout from '../../../ui/layout/PageLayout.vue'
 import Listing from '../../../ui/Listing.vue'
@@ -11,13 +9,12 @@ import { toOptions } from '../../../ui/options'
 import Frame from '../../Frame.vue'
 import ProcedureCounts from '../../petitions/ProcedureCounts.vue'
 import TaskBurden from '../../tasks/TaskBurden.vue'
-import { formatShortDate, readOverview } from '../overview'
+import { readOverview } from '../overview'
 import { t } from '../words'
 import DailyTable from './DailyTable.vue'
 import DueCases from './DueCases.vue'
 import MonthlyTable from './MonthlyTable.vue'
 import PlaceTable from './PlaceTable.vue'
-import RankingTable from './RankingTable.vue'
 import RecentActivity from './RecentActivity.vue'
 import StepTable from './StepTable.vue'
 
@@ -36,12 +33,11 @@ void readNames()
       <Listing :query="query" :empty="false" empty-text="">
         <div v-if="overview" class="tables">
           <template v-if="view === 'units'">
-            <RankingTable v-if="usesPart('ranking')" :overview="overview" groups="communities" class="card" />
-            <section v-else class="card"><PlaceTable tier="community" :counts="overview.communities" /></section>
-            <RankingTable :overview="overview" groups="departments" class="card" />
-            <p class="soft whole">
-              {{ t.ratesHow(formatShortDate(overview.since), formatShortDate(addDays(overview.until, -1))) }}
-            </p>
+            <section class="card"><PlaceTable tier="community" :counts="overview.communities" /></section>
+            <section class="card">
+              <PlaceTable tier="department" :counts="overview.departments" />
+              <p class="soft">{{ t.departmentsHow }}</p>
+            </section>
           </template>
           <section v-else-if="view === 'grids'" class="card">
             <PlaceTable tier="grid" :counts="overview.grids" />
