@@ -17,6 +17,7 @@ _Work = Annotated[
     one_of("reported", "closed", "open", "late"),
     described("The cases behind this number of `GET /figures/workload`, from `since` until `until`."),
 ]
+_Scope = Annotated[str, one_of("district", "street", "community", "department", "category", "grid", "unit")]
 _Label = Annotated[str, limited(maxLength=64)]
 _Sort = Annotated[str, one_of("reported", "due", "department", "place", "category", "step")]
 
@@ -46,7 +47,8 @@ class TableFilters(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fie
     archivable: Annotated[bool, described("Closed, and the archivist can archive it now.")] = False
     figure: _Figure | None = None
     scope: (
-        Annotated[str, one_of("district", "street", "community", "department", "category", "grid")] | None
+        Annotated[str, one_of("district", "street", "community", "department", "category", "grid", "unit")]
+        | None
     ) = None
     group: Code | None = None
     counts: Annotated[bool, described("Only cases in the figure's numerator, or only others.")] | None = None

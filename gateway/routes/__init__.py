@@ -39,6 +39,7 @@ from gateway.routes.governance import (
 )
 from gateway.routes.incidents import answers, joining, overview, running
 from gateway.routes.intake import (
+    assessment,
     bulk,
     calls,
     cases,
@@ -165,6 +166,7 @@ ALL = (
     outlines.routes,
     figures.routes,
     review.routes,
+    assessment.routes,
     recurring.routes,
     canvasses.routes,
     updates.routes,
