@@ -123,7 +123,7 @@ NAMES = {
     "household": Text("household", "住户"),
     "id_kind": Text("kind of document", "证件类型"),
     "id_number": Text("identity number", "身份证号"),
-    "lead": Text("lead department", "主办部门"),
+    "lead": Text("lead department", "主办单位"),
     "legal_basis": Text("legal basis", "职责依据"),
     "login": Text("login", "账号"),
     "members": Text("members", "成员"),

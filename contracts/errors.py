@@ -384,18 +384,18 @@ CODES: dict[str, Problem] = {
     ),
     # Work orders.
     "unknown_order": Problem(
-        404, "There is no such order, or it is not your department's", "没有这个工单，或不属于贵部门"
+        404, "There is no such order, or it is not your department's", "没有这个工单，或不属于贵单位"
     ),
-    "not_the_lead": Problem(403, "Only the lead department can do this", "只有主办部门可以办理这一步"),
+    "not_the_lead": Problem(403, "Only the lead department can do this", "只有主办单位可以办理这一步"),
     "designated": Problem(
         409,
         "As the designated lead you cannot return this order; handle it, or call the guidance centre",
-        "贵部门是指定主办，不能退回此工单；请签收办理，确有困难请致电区指导中心",
+        "贵单位是指定主办，不能退回此工单；请签收办理，确有困难请致电区指导中心",
     ),
     "returned_before": Problem(
         409,
         "Your department returned this case once already; handle it, or call the guidance centre",
-        "贵部门已退回过此案件，不能再次退回；请签收办理，确有困难请致电区指导中心",
+        "贵单位已退回过此案件，不能再次退回；请签收办理，确有困难请致电区指导中心",
     ),
     "never_extended": Problem(
         409, "Urgent orders cannot be extended; please complete it on time", "紧急工单不能延期，请按时办结"
@@ -415,7 +415,7 @@ CODES: dict[str, Problem] = {
         "The review must be within thirty days; choose an earlier day, or a plan for a season or a budget",
         "复查须在三十日内，请改选日期；要等季节或预算的，可列入计划",
     ),
-    "not_a_co_handler": Problem(403, "Only a co-handler can do this", "只有协办部门可以办理这一步"),
+    "not_a_co_handler": Problem(403, "Only a co-handler can do this", "只有协办单位可以办理这一步"),
     "part_not_open": Problem(
         409, "No part is open here; it may be completed or excused", "没有待办的协办事项，可能已办结或免办"
     ),

@@ -570,7 +570,7 @@ SENTENCES = {
         "原答复单位不能复查自己的答复，须由区指导中心交其他单位办理"
     ),
     "somebody on this roll call has not been reached; record a result for everybody first": (
-        "还有重点人员没联系上，请先逐人记下结果再结束；事件结束后，也可以请调度员结束排查"
+        "还有关爱对象没联系上，请先逐人记下结果再结束；事件结束后，也可以请调度员结束排查"
     ),
     "the incident is not over; end it before its roll call": "事件还没有结束，请先结束事件，再结束排查",
     "nothing in your register matches; widen the place or the conditions": (
@@ -648,11 +648,11 @@ SENTENCES = {
     "a local body leads only ordinary cases of its places and categories; correct them or choose a bureau": (
         "物业公司和街道只主办本区域、约定类别的事项，不办投诉、保密件和险情；请更正地点或类别，或改选区直部门"
     ),
-    "this category has no lead yet; choose one": "这个类别还没有主办部门，请先指定一个",
+    "this category has no lead yet; choose one": "这个类别还没有主办单位，请先指定一个",
     "this body works in some places only; name it by correcting the category, or choose a bureau": (
         "该单位只负责部分区域；请用“更正类别”指定它主办，或改选区直部门"
     ),
-    "name each department once, as the lead or as a co-handler": "协办部门不能重复，也不能与主办部门相同",
+    "name each department once, as the lead or as a co-handler": "协办单位不能重复，也不能与主办单位相同",
     "name more candidates than there are seats": "候选人须多于名额，请增加候选人",
     "name the household": "请选择住户",
     "name the members of a committee, and of no other body": "居委会选举须选择当选成员，其他选举不用选",
@@ -675,7 +675,7 @@ SENTENCES = {
     "not in force": "这条规则目前不生效",
     "not on this meeting's agenda": "本次会议的议程里没有这一项",
     "this lies outside the case's place; ask the dispatch centre to move it": (
-        "所选地点不在本案件的地点范围内，请联系指导中心更正"
+        "所选地点不在本案件的地点范围内，请联系区指导中心更正"
     ),
     "not one of the choices": "{field}不在可选范围内，请重新选择",
     "one line of 1 to 200 characters": "请写成一行，最多200个字",
@@ -686,7 +686,7 @@ SENTENCES = {
     "only a certified election adds to the register": "只有已确认结果的居民代表或居委会选举才能登记到名册",
     "only a department can list the orders of its people": "只有部门可以按经办人查看工单",
     "only a department can propose a task": "只有部门可以向社区委托事项",
-    "only a department may do this": "这一步由承办部门办理",
+    "only a department may do this": "这一步由承办单位办理",
     "only a residents' committee or a service centre keeps personal records": (
         "居民档案由居委会和社区服务中心管理"
     ),
@@ -756,12 +756,12 @@ SENTENCES = {
     ),
     "only staff can see who their colleagues are": "只有工作人员可以查看同事名单",
     "only staff who may read the report can black out in it; ask the district centre": (
-        "能看上报原文的工作人员才能涂黑，请联系区指导中心"
+        "能看上报原文的工作人员才能删除敏感信息，请联系区指导中心"
     ),
     "only the district centre can see the agenda": "只有区指导中心可以查看议程",
     "only the district centre runs the joint conference": "联席会议由区指导中心组织",
     "only the hotline and the window report for somebody else": "只有热线和窗口可以代他人上报",
-    "only the lead removes a file of its result": "办理结果的附件只能由主办部门删除",
+    "only the lead removes a file of its result": "办理结果的附件只能由主办单位删除",
     "only the person who raised a topic may withdraw it": "只有提出议题的人可以撤回",
     "only the reporter can undo a withdrawal": "只有上报人可以恢复已撤回的上报",
     "only the reporter or an inspector can keep a complaint from the inspectors": (
@@ -853,7 +853,7 @@ SENTENCES = {
         "保密是上报人要求的，只能由上报人本人取消"
     ),
     "the reporter has made this a complaint; keep that category, and split off any other matter": (
-        "上报人投诉的是工作人员，请归入投诉工作人员的类别，主办部门可以另选；另有别的事要办的，请拆为两件"
+        "上报人投诉的是工作人员，请归入投诉工作人员的类别，主办单位可以另选；另有别的事要办的，请拆为两件"
     ),
     "the choice of units does not fit this list; check the file again, and choose anew": (
         "所选的单位与这份名单对不上，请重新选择文件，检查后再选"
@@ -862,7 +862,7 @@ SENTENCES = {
     "the roll has to be compiled again first": "请先重新生成名册",
     "the roll is still being compiled": "名册还在生成，请稍后再试",
     "the roll was wrong: the guidance centre voids the vote, and it is repeated": (
-        "名册有误，须由指导中心宣布表决无效后重新表决"
+        "名册有误，须由区指导中心宣布表决无效后重新表决"
     ),
     "the rule compares {}": "还缺这条规则要用到的数字，请补齐",
     "the rule does not compare {}": "填了这条规则用不到的数字，请删去",

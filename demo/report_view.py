@@ -15,7 +15,7 @@ from services.registry.places.reference_data import ReferenceData
 _FIGURES = {
     "on_time": "按期办结率 answered in time",
     "response": "响应率 contacted in time",
-    "rework": "返工率 done again",
+    "rework": "重办率 done again",
     "resolution": "解决率 resolved, as the reporters say",
     "overall_satisfaction": "满意率 satisfied",
     "unreachable": "未联系上 could not be reached",

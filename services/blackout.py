@@ -1,4 +1,4 @@
-"""Blacks out 涂黑 words in the stored texts of a case, for intake and dispatch."""
+"""Blacks out words in the stored texts of a case, for intake and dispatch."""
 
 import re
 from collections.abc import Callable, Iterable, Sequence

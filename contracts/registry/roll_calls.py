@@ -1,4 +1,4 @@
-"""Roll calls 重点人员排查: during an incident, grid workers check on everybody who has a care need."""
+"""Roll calls 关爱对象排查: during an incident, grid workers check on everybody who has a care need."""
 
 from datetime import datetime
 from typing import ClassVar

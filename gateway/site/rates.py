@@ -78,12 +78,12 @@ FIGURES: Mapping[str, FigureDescription] = {
         ("派给部门{all}件，其中按期联系{part}件", "{part} contacted of {all} sent to a department"),
     ),
     "rework": _describe_figure(
-        ("返工率", "Done again"),
+        ("重办率", "Done again"),
         (
             "核查不通过或重新办理的案件÷答复过的案件",
             "cases that failed a check or were reopened ÷ answered cases",
         ),
-        ("答复过{all}件，其中返工{part}件", "{part} done again of {all} answered"),
+        ("答复过{all}件，其中重办{part}件", "{part} done again of {all} answered"),
     ),
     "reporting": _describe_figure(
         ("上报率", "Found by grid workers"),
@@ -129,7 +129,7 @@ _NO_SHARE = frozenset({"intensity"})
 
 
 def split_valid_reports(figures: Iterable[FigureView]) -> dict[str, int]:
-    """Return how many of a group's valid reports 有效上报 are of each kind; the kinds do not overlap."""
+    """Return how many of a group's valid reports 有效诉求 are of each kind; the kinds do not overlap."""
     known = {each.figure: each for each in figures}
     return {kind: getattr(known[figure], part) if figure in known else 0 for kind, figure, part in _KINDS}
 

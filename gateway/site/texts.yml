@@ -40,7 +40,7 @@ dots: { zh: "已结案（一个点是{each}件事）", en: "Closed (one dot is {
 still_open: { zh: "在办的常规案件{count}件", en: "Open ordinary cases: {count}" }
 not_accepted: { zh: "不予受理{count}件", en: "Not accepted: {count}" }
 valid_reports:
-  zh: "有效上报共{all}件：常规案件{ordinary}件，矛盾纠纷{disputes}件，信访{petitions}件，当场解决{spot}件。"
+  zh: "有效诉求共{all}件：常规案件{ordinary}件，矛盾纠纷{disputes}件，信访{petitions}件，当场解决{spot}件。"
   en: "Valid reports: {all}. Ordinary cases: {ordinary}; disputes: {disputes}; petitions: {petitions}; settled on the spot: {spot}."
 valid_reports_how: { zh: "并案和撤销的不计。比率只舍不入。", en: "Merged and cancelled reports are not counted. Rates are rounded down." }
 case_reported: { zh: "待分类", en: "To be classified" }
@@ -92,7 +92,7 @@ value: { zh: "数值", en: "Value" }
 formula: { zh: "怎样计算", en: "How it is computed" }
 no_value: { zh: "暂无数据", en: "no data yet" }
 half_year: { zh: "近半年", en: "The last half-year" }
-few: { zh: "案件少于{least}件的，比率说明不了什么。", en: "A rate of fewer than {least} cases says little." }
+few: { zh: "不足{least}件的，比率仅供参考。", en: "A rate of fewer than {least} cases says little." }
 provisional: { zh: "有一年的工作日历尚未公布，数字为暂定。", en: "The calendar of a year is not published yet, so the figures are provisional." }
 
 conferences: { zh: "联席会议", en: "Joint conferences" }

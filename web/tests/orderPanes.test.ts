@@ -76,7 +76,7 @@ test('Y does not redirect to a department that has returned the case', async () 
     '/cases/c': IN_PROGRESS,
     '/cases/c/orders': { items: [RETURNED, earlier] },
   })
-  await waitFor(() => expect(page.textContent).toMatch(/新部门即为指定主办.*已退回过本案.*是线路的问题/s))
+  await waitFor(() => expect(page.textContent).toMatch(/新单位即为指定主办.*已退回过本案.*是线路的问题/s))
   pressKeys('y')
   pressKeys('r')
   await waitUntil(() => page.querySelector('.bar-form form'))

@@ -24,11 +24,11 @@ function openErasures(...items: object[]) {
 
 test('only a passage that stands in the case is proposed for blacking out', async () => {
   const { fill, press, says, sends } = openErasures()
-  await press('涂黑一段文字或一个文件')
-  await fill('要涂黑的文字', '小李')
+  await press('删除敏感信息')
+  await fill('要删除的文字', '小李')
   await press('提交复核')
   await says('没有找到这段文字')
-  await fill('要涂黑的文字', '小孙')
+  await fill('要删除的文字', '小孙')
   await press('提交复核')
   await sends('/cases/c/erasures', { passage: '小孙' })
 })
@@ -36,6 +36,6 @@ test('only a passage that stands in the case is proposed for blacking out', asyn
 test('a second person confirms a proposal to black out', async () => {
   const proposal = { erasure_id: 'e', state: 'proposed', passage: '小孙', at: AT, may_confirm: true, may_decline: true }
   const { press, sends } = openErasures(proposal)
-  await press('确认涂黑')
+  await press('确认删除')
   await sends('/erasures/e/decision', { agreed: true })
 })

@@ -99,7 +99,7 @@ test('the export has a community whose cases are all older, and adds up the dist
     { 现在在办: 7 },
     { 现在在办: 3 },
     { 现在在办: 4 },
-    { 名称: '不计入部门的', 现在在办: 7 },
+    { 名称: '不计入承办单位的', 现在在办: 7 },
   ])
 })
 

@@ -152,7 +152,7 @@ test('a category without a lead asks for one, and is sent with it', async () => 
   await list.opens('a')
   categories.value = [{ code: 'a1', name_zh: '护栏', department: 'DDC' }] as typeof before
   await pressKeys('1')
-  await waitFor(() => expect(list.page.textContent).toContain('这个类别还没有主办部门'))
+  await waitFor(() => expect(list.page.textContent).toContain('这个类别还没有主办单位'))
   expect(decided()).toEqual([])
   await waitFor(() => list.page.querySelector<HTMLElement>('dialog [role=option]')!.click())
   await waitFor(() => expect([...pendingDecisions.values()][0]?.body).toEqual({ category: 'a1', lead: 'ZJJ' }))

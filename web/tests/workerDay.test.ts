@@ -118,7 +118,7 @@ test('the day has dangers, then what is late, then the rest, and each matter onc
   const { rows, texts } = await openLoaded()
   expect(rows()[0]).toContain('漏气')
   expect(rows().slice(1)).toEqual(['带药', '独居家', '路灯', '漏水纠纷', '公交卡', '燃气排查'])
-  expect(texts('a[href$="#later"]')).toEqual(['以后还有2件'])
+  expect(texts('a[href$="#later"]')).toEqual(['还有2件未到期'])
 })
 
 test('the follow-up of a mediation does not count as a check', async () => {
@@ -151,7 +151,7 @@ test('a visit at which nobody was in moves to tomorrow before it is sent', async
   ]
   await nextTick()
   expect(rows()).not.toContain('独居家')
-  expect(texts('a[href$="#later"]')).toEqual(['以后还有3件'])
+  expect(texts('a[href$="#later"]')).toEqual(['还有3件未到期'])
 })
 
 test('a visit does not come back when the network goes again just after it was sent', async () => {

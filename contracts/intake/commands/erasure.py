@@ -12,7 +12,7 @@ CAUSES = ("requested", "third_party", "mistake")
 
 
 class ProposeErasure(IntakeCommand[ErasureReceipt]):
-    """申请涂黑: propose to black out a passage or a file.
+    """申请删除敏感信息: propose to black out a passage or a file.
 
     The erasure applies to the case and to the cases that were split from it.
     """
@@ -28,7 +28,7 @@ class ProposeErasure(IntakeCommand[ErasureReceipt]):
 
 
 class DecideErasure(IntakeCommand[ErasureReceipt]):
-    """复核涂黑: confirm or decline somebody else's proposal, or withdraw your own.
+    """复核删除敏感信息: confirm or decline somebody else's proposal, or withdraw your own.
 
     Only a dispatcher or an inspector confirms. The erasure follows within seconds, and cannot be undone.
     """

@@ -1,4 +1,4 @@
-"""涂黑: one member of staff proposes an erasure, and a second one, who works at the centre, confirms it."""
+"""删除敏感信息: one member of staff proposes an erasure, and a second one, at the centre, confirms it."""
 
 from msgspec.structs import replace
 from sqlalchemy import Connection

@@ -22,7 +22,7 @@ class Figure(StrEnum):
     INTENSITY = "intensity"  # 上报强度
     ACCEPTANCE = "acceptance"  # 受理率
     ON_TIME = "on_time"  # 按期办结率
-    REWORK = "rework"  # 返工率
+    REWORK = "rework"  # 重办率
     RESPONSE = "response"  # 响应率
     RESOLUTION = "resolution"  # 解决率
     SATISFACTION = "satisfaction"  # 回访满意率

@@ -215,7 +215,7 @@ COMMUNITY_TEXTS: dict[CommunityTemplate, Text] = {
     CommunityTemplate.CARE_ROLL_CALL_ARRIVED: Text(
         "Somebody on a roll call now belongs to your grid and has not been reached. "
         "Please check on them now.",
-        "重点人员排查中有居民转入您的网格，还没有联系上，请马上确认是否平安。",
+        "关爱对象排查中有居民转入您的网格，还没有联系上，请马上确认是否平安。",
     ),
     CommunityTemplate.CARE_HOME_NEEDS_HELP: Text(
         "A home in the incident's area needs help. Open the roll call and check on it now.",

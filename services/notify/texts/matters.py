@@ -125,7 +125,7 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     ),
     MatterTemplate.ROLL_CALL_STARTED: Text(
         "There is an incident. Check now that each resident on your list is safe.",
-        "发生突发事件，请立即按名单逐一确认重点人员是否平安。",
+        "发生突发事件，请立即按名单逐一确认关爱对象是否平安。",
     ),
     MatterTemplate.HELP_REQUESTED: Text(
         "A home in an incident needs help. Open your to-do list now.",
@@ -188,19 +188,19 @@ MATTER_TEXTS: dict[MatterTemplate, Text] = {
     ),
     MatterTemplate.INCIDENT_ROLL_CALL_MISSING: Text(
         "An incident has been open for hours, and no dispatcher has started its roll call.",
-        "突发事件已持续数小时，调度员尚未发起重点人员排查。",
+        "突发事件已持续数小时，调度员尚未发起关爱对象排查。",
     ),
     MatterTemplate.INCIDENT_UNREACHED: Text(
         "An incident's roll call is overdue. See where people have not been reached.",
-        "重点人员排查已超期，请查看哪些楼栋还有人未联系上。",
+        "关爱对象排查已超期，请查看哪些楼栋还有人未联系上。",
     ),
     MatterTemplate.ROLL_CALL_UNFINISHED: Text(
         "Some residents on your roll call have not been reached. Check now that they are safe.",
-        "排查名单上还有重点人员未联系上，请立即确认是否平安。",
+        "排查名单上还有关爱对象未联系上，请立即确认是否平安。",
     ),
     MatterTemplate.ROLL_CALL_OVERDUE: Text(
         "Your roll call is overdue, and the district has been told. Check now on those not reached.",
-        "重点人员排查已超期，并已报告区里。请立即确认未联系上的人是否平安。",
+        "关爱对象排查已超期，并已报告区里。请立即确认未联系上的人是否平安。",
     ),
     MatterTemplate.INCIDENT_ORDERS_JOINED: Text(
         "Some of your orders have joined an incident. Carry on with the work under the incident's order.",

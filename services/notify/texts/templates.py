@@ -399,7 +399,7 @@ CATALOGUE: dict[Template, Text] = {
     ),
     Template.CENTRE_SUPERVISED: Text(
         "Case {subject} is under supervision and has no department; please read the instruction.",
-        "案件{subject}已列入督办，还没有承办部门，请查看督办要求。",
+        "案件{subject}已列入督办，还没有承办单位，请查看督办要求。",
     ),
     Template.CENTRE_PROGRESS: Text(
         "The guidance centre has reported its progress on case {subject}.",
@@ -542,7 +542,7 @@ CATALOGUE: dict[Template, Text] = {
     ),
     Template.EXTENSION_ASKED: Text(
         "The lead department asks for more time for case {subject}; please decide.",
-        "案件{subject}的主办部门申请延期，请审批。",
+        "案件{subject}的主办单位申请延期，请审批。",
     ),
     Template.ORDER_EXTENDED: Text(
         "Case {subject} has been extended; please complete it by the new due time.",
@@ -558,7 +558,7 @@ CATALOGUE: dict[Template, Text] = {
     ),
     Template.SUSPENSION_ASKED: Text(
         "The lead department asks to suspend case {subject}; please decide.",
-        "案件{subject}的主办部门申请挂起，请审批。",
+        "案件{subject}的主办单位申请挂起，请审批。",
     ),
     Template.ORDER_SUSPENDED: Text(
         "Case {subject} is suspended and its clock has stopped; it will be reviewed.",
@@ -574,7 +574,7 @@ CATALOGUE: dict[Template, Text] = {
     ),
     Template.PART_COMPLETED: Text(
         "A co-handler has completed its part of case {subject}.",
-        "案件{subject}的一个协办部门已办结其事项。",
+        "案件{subject}的一个协办单位已办结其事项。",
     ),
     Template.PART_EXCUSED: Text(
         "Your department no longer has to do its part of case {subject}.",

@@ -127,7 +127,7 @@ def test_the_first_page_says_how_the_district_does(public: Cell) -> None:
         each in page.text
         for each in ("在办的常规案件50件", "不予受理10件", "网格员上报1,151件，其中结案1,116件")
     )
-    assert "有效上报共1,640件：常规案件1,400件，矛盾纠纷40件，信访0件，当场解决200件。" in page.text
+    assert "有效诉求共1,640件：常规案件1,400件，矛盾纠纷40件，信访0件，当场解决200件。" in page.text
     assert (page.text.count("<circle"), page.text.count('class="open"')) == (1390, 50)
     assert (
         "In half a year, 1,400 ordinary cases were reported and 1,340 of them closed."

@@ -30,7 +30,7 @@ def test_cases_are_found_classified_at_once_and_exported(district: District, sit
     desk.keyboard.press("c")
     dialog = desk.get_by_role("dialog")
     pick(dialog.get_by_label("类别"), "0202")
-    pick(dialog.get_by_label("主办部门"), "ZJJ")
+    pick(dialog.get_by_label("主办单位"), "ZJJ")
     trail.take(DISPATCHER, chosen[2], "refusal", REFUSAL)
     dialog.get_by_role("button", name="分类").click()
     desk.get_by_text("已分类2件。1件没有办成").wait_for()

@@ -76,7 +76,7 @@ def look_at_the_wall(page: Page) -> None:
 
 
 def print_the_sheets(page: Page, lead: str, folder: Path) -> None:
-    page.get_by_text(re.compile(r"全区有效上报\d+件")).wait_for()
+    page.get_by_text(re.compile(r"全区有效诉求\d+件")).wait_for()
     page.get_by_label("比较哪项指标").select_option("overall_satisfaction")
     page.locator(".tables a[href*='figure=overall_satisfaction']").first.wait_for()
     with page.expect_download() as download:
@@ -85,7 +85,7 @@ def print_the_sheets(page: Page, lead: str, folder: Path) -> None:
     page.get_by_label("部门", exact=True).select_option(lead)
     sheet = printed(page, "打印部门", folder / "sheet.pdf")
     assert re.search(r"满意率\s+[\d.]+%（\d+/\d+）", sheet)
-    assert all(each in sheet for each in ("按期办结率", "返工率", "退回率", "不对个人排名"))
+    assert all(each in sheet for each in ("按期办结率", "重办率", "退回率", "不对个人排名"))
     meeting = printed(page, re.compile("^打印$"), folder / "meeting.pdf")  # type: ignore[arg-type]
     assert "主要变化" in meeting
     assert "不对个人排名" not in meeting

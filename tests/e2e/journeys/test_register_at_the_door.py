@@ -52,7 +52,7 @@ def test_updates_go_from_the_door_to_the_register(district, browser):
         page.get_by_role("button", name="住户和电话").click()
         page.get_by_role("article").filter(has_text=elder).wait_for()
         page.context.set_offline(True)
-        hand_in(page, "去世", 姓名=elder, 哪一天="2024-05-01")
+        hand_in(page, "去世", 姓名=elder, 去世日期="2024-05-01")
         hand_in(page, "房屋空置")
         page.get_by_text("房屋空置 · ").wait_for()
         check(page)

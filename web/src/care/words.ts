@@ -93,7 +93,7 @@ const zh = {
   ask: '请志愿者帮忙',
   askWhat: '需要帮什么',
   askHow: '只有网格员和服务中心能看到这句话。',
-  askOn: '哪一天',
+  askOn: '需要帮忙的日期',
   teams: '服务队',
   members: (count: number): string => `${count}人`,
   join: '加入',

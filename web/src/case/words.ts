@@ -252,13 +252,13 @@ const zh = {
   reasonWithheld: '保密件不显示原因。请联系区指导中心，由调度员写入转办稿。',
   continuesUnderIncident: '这一件已并入突发事件，请按事件的工单继续处置。',
   openIncident: '打开事件',
-  handedOn: '本部门现在看不到这件案件的内容：工单已退回、收回或改派。',
+  handedOn: '本单位现在看不到这件案件的内容：工单已退回、收回或改派。',
 
   // What has arrived, and what follows
   next: {
     check: '办理结果已送达。接下来是核查；需要返工的，工单会带着原因回来。',
     visit: '办理结果已通过核查。接下来回访上报人。',
-    lead: '协办结果已送达。接下来由主办部门办结。',
+    lead: '协办结果已送达。接下来由主办单位办结。',
     rework: '已收到您的意见。部门会重新办理，办完并经过核查后，再请您评价。',
     conference: '已收到您的意见。接下来由联席会议研究，结果会显示在这里。',
   },
@@ -321,10 +321,10 @@ const zh = {
   lead: '主办',
   coHandler: '协办',
   parts: { open: '待办', done: '已办', excused: '免办' } as Record<string, string>,
-  youCoHandle: (lead: string): string => `本部门是协办，由${lead}主办。`,
-  leadSignsFirst: '主办部门签收后，本部门就可以办结协办事项。',
+  youCoHandle: (lead: string): string => `本单位是协办，由${lead}主办。`,
+  leadSignsFirst: '主办单位签收后，本单位就可以办结协办事项。',
   tooLateToExtend: '工单已超期，不能再申请延期，请尽快办结。因季节、第三方等原因暂时无法办理的，可以申请挂起。',
-  partsFirst: '协办部门办结后，主办部门才能办结。',
+  partsFirst: '协办单位办结后，主办单位才能办结。',
   asks: {
     extension: (days: number): string => `申请延期${days}天，等待区指导中心决定。`,
     suspension: (day: string): string => `申请挂起到${day}，等待区指导中心决定。`,

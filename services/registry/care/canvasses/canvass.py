@@ -179,7 +179,7 @@ def build_roll_call(incident_id: UUID, *, now: datetime, title: str = "", by: UU
     return Canvass(
         canvass_id=incident_id,
         incident_id=incident_id,
-        title=f"重点人员排查：{title or '求助的住户'}",
+        title=f"关爱对象排查：{title or '求助的住户'}",
         office="区指导中心",
         subject=CanvassSubject.PEOPLE,
         questions=("是否平安",),

@@ -1,7 +1,7 @@
 import { bilingual } from '../../words/words'
 
 const zh = {
-  open: '没办完的事',
+  open: '在办事项',
   count: (n: number): string => `${n}件`,
   noneOpen: '没有可以列出的事。',
   unlisted: '上报的事只列本窗口受理的、公共问题和自家报修。纠纷、投诉、信访和保密件，不论有没有，都不列出。',

@@ -118,7 +118,7 @@ function onKindChanged(kind: string | null) {
       v-model="values.on"
       name="on"
       type="date"
-      :label="values.kind === 'birth' ? t.birthday : t.on"
+      :label="t.on(values.kind)"
       :max="localDay()"
       required
     />

@@ -5,10 +5,10 @@ const zh = {
   readers: '原文只有上报人、调度员和督查员能看到。',
   complaint: '对工作人员的投诉',
   complaintReaders: '社区、网格员和被投诉的岗位、部门都看不到这件投诉。',
-  complaintRedaction: '承办部门看到的转办稿',
+  complaintRedaction: '承办单位看到的转办稿',
   exclude: '设定回避',
   staysComplaint: (category: string): string =>
-    `确属投诉的，请归入${category ? `“${category}”` : '投诉工作人员的类别'}，分类后社区仍然看不到；主办部门可以另选。`,
+    `确属投诉的，请归入${category ? `“${category}”` : '投诉工作人员的类别'}，分类后社区仍然看不到；主办单位可以另选。`,
   withheld: '您看不到原文，只能看区指导中心写的转办稿。',
   redaction: '部门、社区和网格员看到的转办稿',
   noRedaction: '还没有转办稿。区指导中心写好以前，部门看不到内容。',

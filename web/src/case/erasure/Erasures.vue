@@ -17,7 +17,7 @@ import { t as caseWords } from '../words'
 import FilePreview from './FilePreview.vue'
 import { t } from './words'
 
-/** 涂黑: lists a case's erasures. One staff member proposes an erasure and another confirms it. */
+/** 删除敏感信息: lists a case's erasures. One staff member proposes an erasure and another confirms it. */
 const props = defineProps<{ caseId: string; files: EvidenceFile[] }>()
 
 const CAUSES = ['requested', 'third_party', 'mistake'] as const

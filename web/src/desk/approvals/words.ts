@@ -8,9 +8,9 @@ const zh = {
   grant: '同意',
   deny: '不同意',
   redirectTo: (department: string): string => `改派给${department}`,
-  other: '改派给其他部门',
+  other: '改派给其他单位',
   granted: '已同意',
-  denied: '已告知部门：不同意',
+  denied: '已告知承办单位：不同意',
   redirected: '已改派',
   asks: {
     extension: (who: string, days: number): string => `${who}申请延期${days}天`,

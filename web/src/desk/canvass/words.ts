@@ -14,7 +14,7 @@ const zh = {
   questionsHow: '每行一项，最多10项。按正常的情况来写，如“疏散通道畅通”。',
   dueOn: '截止日期',
   category: '发现的问题归哪一类',
-  noCategory: '由指导中心分类',
+  noCategory: '由区指导中心分类',
   send: '发给网格员',
   again: '照此再发起一次',
   ended: '已结束',

@@ -13,7 +13,7 @@ const zh = {
     community: '社区',
     grid: '网格',
     category: '类别',
-    department: '主办部门',
+    department: '主办单位',
     step: '进展',
     reported: '上报时间',
     due: '时限',

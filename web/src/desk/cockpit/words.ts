@@ -39,7 +39,7 @@ const zh = {
   theRest: '其余',
   casesGrew: (was: number, is: number): string => `从${was}件增加到${is}件`,
   householdsGrew: (was: number, is: number): string => `从${was}户增加到${is}户`,
-  growth: (cases: number, homes: number): string => `本期有效上报${cases}件，涉及${homes}户`,
+  growth: (cases: number, homes: number): string => `本期有效诉求${cases}件，涉及${homes}户`,
   recurring: '反复问题',
   recurrences: (all: number, recent: number): string => `共上报${all}件，近30天${recent}件`,
   stillOpen: (n: number): string => `在办${n}件`,
@@ -64,8 +64,8 @@ const zh = {
   map: '各处在办件数的地图',
   invented: '边界是虚构的',
 
-  tables: '全部数字',
-  views: { units: '社区和部门', grids: '网格', progress: '进度和时限', time: '按日、按月', others: '纠纷、信访和任务' },
+  tables: '统计报表',
+  views: { units: '社区和单位', grids: '网格', progress: '进度和时限', time: '按日、按月', others: '纠纷、信访和任务' },
   unit: '承办单位',
   departmentsHow: '承办单位的在办、超期只算现在由它办理的，不含待分类、待补充和待核查、回访的，所以合计少于全区。',
   steps: '六步现状',
@@ -155,7 +155,7 @@ const en: typeof zh = {
   map: 'Map of the open cases',
   invented: 'Invented outlines',
 
-  tables: 'All figures',
+  tables: 'Statistics',
   views: {
     units: 'Communities and departments',
     grids: 'Grids',

@@ -20,7 +20,7 @@ const zh = {
     unanswered: '尚未答复',
   },
   registered: '范围内在册户数',
-  people: { needs_help: '重点人员有危险', unreached: '重点人员未联系上', not_home: '其中没人在' },
+  people: { needs_help: '关爱对象有危险', unreached: '关爱对象未联系上', not_home: '其中没人在' },
   dangerCount: '险情',
   dangers: '范围内的险情（单独办理）',
   repair: '救援之外的维修',

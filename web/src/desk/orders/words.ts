@@ -52,7 +52,7 @@ const zh = {
   placeWithheld: '（具体地址保密，请联系区指导中心）',
   limit: '办理期限',
   completedAt: '办结时间',
-  responsible: '承办部门',
+  responsible: '承办单位',
   reportedAt: '上报时间',
   printedAt: (when: string): string => `${when}打印`,
   scan: '扫码打开工单',

@@ -184,7 +184,7 @@ const zh = {
     case: '有上报的事没有办结。',
   } as Record<string, string>,
   firstApprovalHint: '先核对本人身份和意愿。同意后，由另一名工作人员复核。',
-  secondApprovalHint: '确认后立即删除，不能恢复。上报的事和投票结果保留，上报里的姓名和号码会涂黑。',
+  secondApprovalHint: '确认后立即删除，不能恢复。上报的事和投票结果保留，上报里的姓名和号码会删除。',
   awaitsSecondApprover: '您已同意。请另一名工作人员复核。',
   answerThem: '答复本人（可不填）',
   whyNot: '不予删除的原因',

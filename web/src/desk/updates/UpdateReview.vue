@@ -64,7 +64,7 @@ const rows = computed((): [string, string | null | undefined][] => {
   const { details, original, settled_at: settledAt } = update
   const residents = door.value?.items.map(({ name, age }) => care.person(name, age))
   return [
-    [t.on, formatFullDate(details.on)],
+    [t.on(details.kind), formatFullDate(details.on)],
     [t.birthday, details.birthday && formatFullDate(details.birthday)],
     [t.idNumber, details.id_number],
     [t.phone, details.phone],

@@ -20,7 +20,7 @@ const zh = {
   checked: '已记下核查结果。',
   closed: (score: string): string => `已结案：${score}`,
   noted: (n: number): string => `已记下第${n}次未接通`,
-  reopened: '已记下，部门重新处理。',
+  reopened: '已记下，承办单位重新处理。',
 }
 
 const en: typeof zh = {

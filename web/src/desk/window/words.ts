@@ -49,7 +49,7 @@ const zh = {
   taken: '已登记。',
   beside: '相关的事',
   otherWork: '其他业务',
-  nothingOpen: '选好住户，这里会列出这一户没办完的事。',
+  nothingOpen: '选好住户，这里会列出这一户在办事项。',
   applications: '办事申请：津贴、登记、证明',
   fromPaper: '录入纸质表',
   visit: '走访记录',

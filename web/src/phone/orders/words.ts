@@ -4,7 +4,7 @@ const zh = {
   find: '编号、内容或地址',
   arrived: '办理结果已送达',
   check: '待核查',
-  lead: '接下来由主办部门办结',
+  lead: '接下来由主办单位办结',
 }
 
 const en: typeof zh = {

@@ -18,7 +18,7 @@ import PlaceTable from './PlaceTable.vue'
 import RecentActivity from './RecentActivity.vue'
 import StepTable from './StepTable.vue'
 
-// 全部数字: the tables behind the cockpit.
+// 统计报表: the tables behind the cockpit.
 
 const { query, overview } = readOverview()
 const { chosen, choose } = useChoice()

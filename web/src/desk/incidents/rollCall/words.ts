@@ -1,12 +1,12 @@
 import { bilingual } from '../../../words/words'
 
 const zh = {
-  title: '重点人员排查',
+  title: '关爱对象排查',
   notStarted: '还没有发起排查。独居、残疾、行动不便等居民，可能不会自己上报。',
   nobody: '您负责的受影响楼栋，台账里没有登记需要照护的居民。',
   unlisted: (n: number) => `有${n}处没有人列入名单，请向社区核实`,
   unavailable: '暂时读不到排查情况。',
-  unfinished: '还有重点人员没联系上',
+  unfinished: '还有关爱对象没联系上',
   start: '发起排查',
   startHint: '立即通知网格员逐人确认，夜间也会通知。',
   extend: '补入新增人员',

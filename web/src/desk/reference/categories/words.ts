@@ -26,8 +26,8 @@ const zh = {
   } satisfies Record<Procedure, string>,
   proceduresHow: {
     repair: '部门处理，网格员到现场核实。社区工作人员都能看到。',
-    dispute: '调解后记录结果。内容只有窗口、中心和承办部门能看到。',
-    application: '窗口收件，作出批准或不予批准的决定。内容只有窗口、中心和承办部门能看到。',
+    dispute: '调解后记录结果。内容只有窗口、中心和承办单位能看到。',
+    application: '窗口收件，作出批准或不予批准的决定。内容只有窗口、中心和承办单位能看到。',
     petition: '按信访程序答复，可申请复查。社区只能看到进度。',
     complaint: '保密办理，社区和被投诉的人都看不到。',
   } satisfies Record<Procedure, string>,

@@ -4,10 +4,10 @@ const zh = {
   heading: (count: number): string => (count ? `今天有${count}件事` : '今天没有待办'),
   nothingToday: '今天没有到期的事。',
   nothingLater: '后面几天还没有排定的事。',
-  later: '以后的事',
-  laterCount: (count: number): string => `以后还有${count}件`,
+  later: '未到期的事',
+  laterCount: (count: number): string => `还有${count}件未到期`,
   filter: '按类别看',
-  groups: { danger: '紧急', late: '已超期', today: '今天', later: '以后', done: '已做完' },
+  groups: { danger: '紧急', late: '已超期', today: '今天', later: '未到期', done: '已做完' },
   kinds: {
     danger: '险情',
     check: '核查',
@@ -20,7 +20,7 @@ const zh = {
     errand: '代办',
     watch: '守望',
     canvass: '排查',
-    rollCall: '重点人员排查',
+    rollCall: '关爱对象排查',
     volunteers: '志愿服务',
   },
   chips: {
@@ -62,7 +62,7 @@ const en: typeof zh = {
   later: 'Later',
   laterCount: count => `${count} later`,
   filter: 'Filter by kind',
-  groups: { danger: 'Urgent', late: 'Overdue', today: 'Today', later: 'Coming up', done: 'Finished' },
+  groups: { danger: 'Urgent', late: 'Overdue', today: 'Today', later: 'Not yet due', done: 'Finished' },
   kinds: {
     danger: 'Danger',
     check: 'Check',
