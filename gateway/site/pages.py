@@ -129,8 +129,9 @@ def _build_template_globals(words: Words) -> dict[str, Any]:
 
 def choose_language() -> Words:
     """Return the translations for the request's language: `?lang=`, or else the browser's preference."""
-    language = request.args.get("lang")
-    return Words(chinese=language == "zh" if language in _LANGUAGES else wants_chinese())
+    language, district = request.args.get("lang"), app_services().district.get()
+    chinese = language == "zh" if language in _LANGUAGES else wants_chinese()
+    return Words(chinese=chinese, centre=district.centre if district else "")
 
 
 def _build_language_cache_key(words: Words) -> str:

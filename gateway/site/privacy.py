@@ -41,7 +41,7 @@ def get_rule_key(rule: Kept) -> str:
 def show_privacy_notice(words: Words) -> Params:
     """Show the privacy notice: who processes which data, why, for how long, and people's rights."""
     settings, district = app_services().settings, app_services().district.get()
-    notice = Words(chinese=words.is_chinese, texts=_NOTICE.texts)
+    notice = Words(chinese=words.is_chinese, texts=_NOTICE.texts, centre=words.centre)
     name = words.of(Name(zh=district.name_zh, en=district.name_en)) if district else ""
     return {
         "notice": notice,

@@ -13,16 +13,20 @@ TEXTS: Mapping[str, Name] = msgspec.convert(
 )
 
 
-class Words:
-    """The translated texts of a page, in one language."""
+_CENTRE = "区指导中心"
 
-    def __init__(self, *, chinese: bool, texts: Mapping[str, Name] = TEXTS) -> None:
+
+class Words:
+    """The translated texts of a page, in one language. `centre` is the district's own name for its centre."""
+
+    def __init__(self, *, chinese: bool, texts: Mapping[str, Name] = TEXTS, centre: str = "") -> None:
+        self.centre = centre
         self.is_chinese = chinese
         self._texts = texts
 
     def __call__(self, key: str, **params: object) -> str:
         """Return a text with its values."""
-        return self.of(self._texts[key]).format(**params)
+        return self.of(self._texts[key]).format(**params).replace(_CENTRE, self.centre or _CENTRE)
 
     def of(self, name: Name) -> str:
         """Return a name in the language of the page."""

@@ -71,6 +71,9 @@ class DistrictView(msgspec.Struct, frozen=True, kw_only=True):
         tuple[OptionalPart, ...], described("Screens do not offer these. Their routes still work.")
     ] = ()
     reply_frame: ReplyFrame = ReplyFrame()
+    centre: Annotated[
+        str, described("The Chinese name of the department `DDC`, unless 区指导中心 is short for it.")
+    ] = ""
 
 
 class Emblem(msgspec.Struct, frozen=True, kw_only=True):

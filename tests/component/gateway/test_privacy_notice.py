@@ -7,6 +7,7 @@ from contracts.registry.views.district import Imprint, OptionalPart
 from contracts.retention import list_rules_in_force
 from gateway.settings import GatewaySettings
 from gateway.site.privacy import WORDING, get_rule_key
+from gateway.site.words import Words
 from tests.component.gateway.cell import Cell
 from tests.component.gateway.test_district_routes import NAMED
 
@@ -52,6 +53,12 @@ def test_without_an_imprint_the_notice_names_the_centre_and_its_phones(cell):
     content, _, footer = notice(cell).partition("<footer>")
     assert all(each in content for each in ("西湖区指导中心", "0571-12345678"))
     assert "beian" not in footer
+
+
+def test_the_site_calls_the_centre_by_the_districts_own_name_for_it(cell):
+    cell.rpc.tell("registry", "district", replace(NAMED, centre="区综治中心"))
+    assert "<p>区综治中心</p>" in notice(cell)
+    assert "区综治中心" in Words(chinese=True, centre="区综治中心")("election_complaints")
 
 
 def test_the_imprint_is_in_the_notice_and_the_footer(cell):

@@ -1,6 +1,6 @@
 import { shallowRef } from 'vue'
 import { syncClock } from '../time/clock'
-import { words } from '../words/words'
+import { withCentre, words } from '../words/words'
 
 let caller = ''
 /** True once the session has ended, or another tab has signed in as somebody else. */
@@ -138,5 +138,12 @@ function trackSession(status: number, path: string, sentAt: number): void {
 export async function readProblem(response: Response): Promise<Problem> {
   // A proxy or a captive portal may answer with a page of its own: it has no code.
   const { code = 'unknown', title = words.unreachable, detail, fields } = await response.json().catch(() => ({}))
-  return new Problem(response.status, code, title, detail, fields, Number(response.headers.get('Retry-After')) || null)
+  return new Problem(
+    response.status,
+    code,
+    withCentre(title),
+    withCentre(detail),
+    fields,
+    Number(response.headers.get('Retry-After')) || null,
+  )
 }

@@ -2,6 +2,7 @@ import { shallowRef } from 'vue'
 import { api } from '../api/client'
 import { href } from '../api/routes'
 import type { DistrictView, OptionalPart } from '../api/types'
+import { centreName } from '../words/words'
 
 /** The district's name, emblem and phone numbers; null until loaded. */
 export const district = shallowRef<DistrictView | null>(null)
@@ -15,7 +16,10 @@ let pendingRequest: Promise<DistrictView> | undefined
 export function readDistrict(): Promise<DistrictView> {
   pendingRequest ??= api
     .get('/district')
-    .then(profile => (district.value = profile))
+    .then(profile => {
+      centreName.value = profile.centre
+      return (district.value = profile)
+    })
     .finally(() => (pendingRequest = undefined))
   return pendingRequest
 }

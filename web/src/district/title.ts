@@ -1,5 +1,5 @@
 import { shallowRef } from 'vue'
-import { inChinese } from '../words/words'
+import { inChinese, withCentre } from '../words/words'
 
 /** The server's bilingual sentences. They are rare, so they load on first use. */
 const fixedSentences = shallowRef<string[]>()
@@ -16,5 +16,5 @@ export function inOneLanguage(text: string, sentences = fixedSentences.value): s
   const looksFixed = /^[A-Z][ -~]+$/.test(text.slice(chineseLength + 1))
   const sentence = sentences ? sentences.find(each => each.startsWith(text)) : looksFixed && text
   if (!sentence) return text
-  return inChinese() ? sentence.slice(0, chineseLength) : sentence.slice(chineseLength + 1)
+  return inChinese() ? withCentre(sentence.slice(0, chineseLength)) : sentence.slice(chineseLength + 1)
 }

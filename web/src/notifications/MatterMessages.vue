@@ -5,7 +5,7 @@ import { url } from '../api/routes'
 import type { MessageView } from '../api/types'
 import { formatDateTime } from '../time/format'
 import Listing from '../ui/Listing.vue'
-import { inChinese, words } from '../words/words'
+import { inChinese, withCentre, words } from '../words/words'
 
 /** Every message that the user has had about one matter, newest first. The slot follows each text. */
 const props = defineProps<{ matterId: string; number: string }>()
@@ -21,7 +21,7 @@ const messages = computed(() => messagesQuery.data.value?.items.filter(({ number
       <li v-for="message in messages" :key="message.message_id">
         <time class="soft" :datetime="message.at">{{ formatDateTime(message.at) }}</time>
         <p>
-          {{ inChinese() ? message.text_zh : message.text_en }}
+          {{ inChinese() ? withCentre(message.text_zh) : message.text_en }}
           <slot :message="message" />
         </p>
       </li>

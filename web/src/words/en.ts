@@ -2,6 +2,7 @@ import type { zh } from './zh'
 
 export const en: typeof zh = {
   qiaotou: 'Qiaotou',
+  centre: 'guidance centre',
   close: 'Close',
   back: 'Back',
   justNow: 'just now',

@@ -1,6 +1,8 @@
 /** Everything that people read, in Chinese. `en.ts` has the same, or the client does not compile. */
 export const zh = {
   qiaotou: '桥头',
+  /** Every text that names the centre does so with these characters, which `withCentre` replaces. */
+  centre: '区指导中心',
   close: '关闭',
   back: '返回',
   justNow: '刚刚',

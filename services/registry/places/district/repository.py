@@ -30,6 +30,7 @@ ONLY = "district"
 _DIGEST_CHARACTERS = 16
 _DISTRICTS = "WHERE parent IS NULL ORDER BY valid_to DESC NULLS FIRST, valid_from DESC, code"
 _SHOWN = sa.text("SELECT phones, emblem_digest, imprint, unused_parts, reply_frame FROM district_profile")
+_CENTRE = sa.text("SELECT name_zh FROM department WHERE code = 'DDC' AND strpos(name_zh, '指导中心') = 0")
 _EMBLEM = sa.text("SELECT emblem FROM district_profile")
 
 
@@ -79,7 +80,8 @@ def list_top_places(connection: Connection) -> list[Place]:
 def load_district(connection: Connection) -> DistrictView:
     """Return the district, without reading its emblem."""
     profile = msgspec.convert(dict(connection.execute(_SHOWN).mappings().one_or_none() or {}), Profile)
-    return profile.to_view(next(iter(list_top_places(connection)), None))
+    view = profile.to_view(next(iter(list_top_places(connection)), None))
+    return msgspec.structs.replace(view, centre=connection.scalar(_CENTRE) or "")
 
 
 def find_emblem(connection: Connection) -> bytes | None:

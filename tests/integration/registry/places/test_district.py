@@ -1,6 +1,6 @@
 """A production cell begins as nobody's district, and is named."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 from io import BytesIO
 from typing import Any
 from uuid import uuid4
@@ -9,6 +9,7 @@ import pytest
 from PIL import Image
 
 from chassis.data.engine import Database
+from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.details import format_detail
@@ -19,7 +20,7 @@ from contracts.registry.commands.district import (
     RemoveEmblem,
     SetEmblem,
 )
-from contracts.registry.commands.reference import DefinePlace, LoadReference
+from contracts.registry.commands.reference import DefineDepartment, DefinePlace, LoadReference
 from contracts.registry.events import Tier
 from contracts.registry.queries.district import GetDistrict, GetEmblem
 from contracts.registry.queries.reference import ListPlaces
@@ -89,6 +90,13 @@ def test_a_named_district_takes_places_and_keeps_them_at_the_next_start(empty: D
     seed.seed(empty, mode="production")
     assert get_district(empty, GetDistrict()) == named
     assert parents(empty) == {"330106": None, "c02": "330106"}
+
+
+def test_a_district_that_renames_its_centre_has_its_own_name_for_it(empty: Database) -> None:
+    assert get_district(empty, GetDistrict()).centre == ""
+    today = to_local_day(datetime.now(UTC))
+    change(empty, DefineDepartment(command_id=uuid4(), code="DDC", on=today, name_zh="区综治中心"))
+    assert get_district(empty, GetDistrict()).centre == "区综治中心"
 
 
 def test_a_misspelt_name_is_corrected_and_the_phones_stay(empty: Database) -> None:

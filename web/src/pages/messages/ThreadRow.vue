@@ -7,7 +7,7 @@ import { hasRole } from '../../session/session'
 import { formatRelative } from '../../time/format'
 import Fold from '../../ui/Fold.vue'
 import ItemRow from '../../ui/ItemRow.vue'
-import { inChinese, words } from '../../words/words'
+import { inChinese, withCentre, words } from '../../words/words'
 import { t } from './words'
 
 /** One matter in the list of messages: its title, its latest news, and whether any of it is unread. */
@@ -43,7 +43,7 @@ const icon = computed(() => {
 const news = computed(() => {
   const { text_zh, text_en, thread } = props.latest
   if (thread?.title || thread?.case?.mine) return inChinese() ? thread.news_zh : thread.news_en
-  return inChinese() ? text_zh : text_en
+  return inChinese() ? withCentre(text_zh) : text_en
 })
 /** A resident finds the earlier messages of a case on its page. */
 const hasEarlier = computed(() => (thread.value?.total ?? 1) > 1 && !(props.latest.number && hasRole('resident')))
