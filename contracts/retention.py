@@ -371,7 +371,7 @@ RETENTION = (
     Kept(
         database="dispatch",
         table="supervision",
-        holds="the instructions on a supervised case, the centre's answers, and who gave them",
+        holds="a supervised case's instructions, whose they are, the centre's answers, and who wrote them",
         why="it is a part of the case's record",
     ),
     Kept(

@@ -17,7 +17,18 @@ from contracts.intake.views.erasure import BLACK, Mark
 
 # The keys of JSON objects under which people's words are stored.
 _WRITTEN = frozenset(
-    {"text", "reason", "afar_reason", "question", "answer", "facts", "note", "progress", "transcript"}
+    {
+        "text",
+        "reason",
+        "afar_reason",
+        "question",
+        "answer",
+        "facts",
+        "note",
+        "leader",
+        "progress",
+        "transcript",
+    }
 )
 # Some steps store a code as their reason, and figures are computed from it.
 _CODE = re.compile("[a-z_]+")

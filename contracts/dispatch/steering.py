@@ -14,8 +14,14 @@ from contracts.procedures import Restriction
 from contracts.readers import Readers, read_by
 from contracts.registry.views.duty import NightReach
 
-MAX_TEXT_LENGTH, MAX_CREW_LENGTH, MAX_PHONE_LENGTH = 2_000, 30, 30
+MAX_TEXT_LENGTH, MAX_CREW_LENGTH, MAX_PHONE_LENGTH, MAX_LEADER_LENGTH = 2_000, 30, 30, 60
 _Text = Annotated[str, words(1, MAX_TEXT_LENGTH)]
+_Leader = Annotated[
+    str,
+    words(0, MAX_LEADER_LENGTH),
+    read_by(Readers.ORDER),
+    described("Whose instruction 批示 it is."),
+]
 _Unit = Annotated[Code, described("A department, or a community for its own work.")]
 
 
@@ -29,6 +35,7 @@ class SuperviseOrder(OrderCommand):
     method: ClassVar[str] = "supervise_order"
     text: Annotated[_Text, read_by(Readers.ORDER)]
     due_on: date
+    leader: _Leader = ""
 
 
 class EndSupervision(OrderCommand):
@@ -64,6 +71,7 @@ class SuperviseCase(DispatchCommand[SupervisionReceipt]):
     grid: str
     text: Annotated[_Text, read_by(Readers.ORDER)]
     due_on: date
+    leader: _Leader = ""
     restriction: Restriction | UnsetType = UNSET
 
 
@@ -98,6 +106,7 @@ class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
     role: str
     text: str
     due_on: date | None = None
+    leader: str = ""
     name: str | msgspec.UnsetType = msgspec.UNSET
 
 
@@ -114,6 +123,7 @@ class CentreSupervision(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date
     at_centre: bool
     entries: tuple[SupervisionEntry, ...]
+    leader: str = ""
     excerpt: str = ""
     ended_at: datetime | None = None
 

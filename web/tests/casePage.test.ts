@@ -146,9 +146,13 @@ test('an order is urged with one key, and supervised until a day', async () => {
   pressKeys('u')
   await press('督办')
   await fill('督办要求', '请排查整条管线')
+  await fill('批示领导', '王区长')
   await fill('督办期限', '2099-01-01')
   await press('列入督办')
-  await posts(['/cases/c/urging', {}], ['/orders/o/supervision', { text: '请排查整条管线', due_on: '2099-01-01' }])
+  await posts(
+    ['/cases/c/urging', {}],
+    ['/orders/o/supervision', { text: '请排查整条管线', leader: '王区长', due_on: '2099-01-01' }],
+  )
 })
 
 test('a department answers an urging', async () => {

@@ -8,7 +8,7 @@ import type { Names } from '../names'
 import ProgressForm from './ProgressForm.vue'
 import './demands.css'
 import { isPassedToUser, ownDepartment } from './marks'
-import { latestSupervisor } from './supervision'
+import { formatLeader, latestSupervisor } from './supervision'
 import { t } from './words'
 
 /** Shows the urging and supervision of an order, and lets its department report progress. */
@@ -32,6 +32,7 @@ const canReportProgress = computed(() => {
   <section class="demands" :aria-label="t.title">
     <template v-if="order.supervision">
       <strong>{{ (isLate ? t.supervisedLate : t.supervised)(formatFullDate(order.supervision.due_on)) }}</strong>
+      <p v-if="order.supervision.leader">{{ formatLeader(order.supervision) }}</p>
       <p>{{ order.supervision.text }}</p>
       <p>{{ t.given(latestSupervisor(orders), formatDateTime(order.supervision.at)) }}</p>
     </template>

@@ -45,7 +45,12 @@ const hasBar = !!useBar()
 const hasUrged = ref(false)
 const form = useForm({
   draft: `supervision ${props.view.case_id}`,
-  initial: () => ({ text: supervision.value?.text ?? '', due_on: supervision.value?.due_on ?? '', isWriting: false }),
+  initial: () => ({
+    text: supervision.value?.text ?? '',
+    leader: supervision.value?.leader ?? '',
+    due_on: supervision.value?.due_on ?? '',
+    isWriting: false,
+  }),
 })
 const { values } = form
 const sending = useAction()
@@ -67,9 +72,9 @@ async function endSupervision() {
 }
 
 async function supervise() {
-  const body = { text: values.text.trim(), due_on: values.due_on }
+  const body = { text: values.text.trim(), leader: values.leader.trim(), due_on: values.due_on }
   // Departments read the instruction, so it must not identify a confidential reporter.
-  const warning = props.view.confidential && checkPrivacy(body.text, props.view)
+  const warning = props.view.confidential && checkPrivacy(`${body.leader} ${body.text}`.trim(), props.view)
   if (warning) throw new FieldErrors({ text: warning })
   if (props.order) await form.post(url('/orders/{order_id}/supervision', props.order), body)
   else await form.post(url('/cases/{case_id}/supervision', props.view), body)
@@ -102,6 +107,13 @@ async function supervise() {
           v-bind="SuperviseOrderLimits.text"
           name="text"
           required
+        />
+        <TextField
+          v-model="values.leader"
+          :label="t.leader"
+          :hint="t.leaderHow"
+          v-bind="SuperviseOrderLimits.leader"
+          name="leader"
         />
         <TextField
           id="supervised-until"

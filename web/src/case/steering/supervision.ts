@@ -9,6 +9,8 @@ const END_STEP = 'end_supervision'
 export const formatAuthor = ({ role = '', name }: { role?: string; name?: string }): string =>
   formatRoleAndName(t.roles[role] ?? '', name)
 
+export const formatLeader = ({ leader }: { leader?: string }): string => (leader ? t.facts.leader(leader) : '')
+
 /** Return who gave the latest instruction on any of a case's orders: a later round inherits it. */
 export function latestSupervisor(orders: readonly OrderView[]): string {
   const instructions = orders.flatMap(({ history = [] }) => history).filter(({ step }) => step === 'supervise')
@@ -28,7 +30,7 @@ export function withSupervision(
   const added = (supervision?.entries ?? []).map((entry, index): TimelineLine => ({
     ...createLine(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
     who: formatAuthor(entry),
-    facts: entry.due_on ? [words.dueBy(formatFullDate(entry.due_on))] : [],
+    facts: [formatLeader(entry), entry.due_on ? words.dueBy(formatFullDate(entry.due_on)) : ''].filter(Boolean),
     quotes: [{ label: '', text: entry.text }],
   }))
   const endedAt = supervision?.ended_at

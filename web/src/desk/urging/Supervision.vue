@@ -6,6 +6,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
+import { formatLeader } from '../../case/steering/supervision'
 import { orderTitle } from '../../district/caseTitle'
 import { inOneLanguage } from '../../district/title'
 import { canDownload } from '../../lib/capabilities'
@@ -62,7 +63,7 @@ const centreRows = computed<QueueRow[]>(() =>
       title: inOneLanguage(each.excerpt ?? '') || each.number,
       note: each.number,
       due: { ...due, text: t.ofSupervision(due.text) },
-      status: t.atCentre,
+      status: [formatLeader(each), t.atCentre].filter(Boolean).join(' · '),
     }
   }),
 )
@@ -77,7 +78,10 @@ const orderRows = computed<QueueRow[]>(() => {
     note: dutyContact(order, names, dutyPhones.value?.phones),
     due: deadlineLabel(order),
     certainty: certaintyIfDanger(order),
-    status: [view.value !== 'supervised' && order.supervision && t.views.supervised, statusLabel(order)]
+    status: [
+      order.supervision && (view.value === 'supervised' ? formatLeader(order.supervision) : t.views.supervised),
+      statusLabel(order),
+    ]
       .filter(Boolean)
       .join(' · '),
   }))
