@@ -25,7 +25,7 @@ _WRITTEN = frozenset(
         "answer",
         "facts",
         "note",
-        "leader",
+        "instructed_by",
         "progress",
         "transcript",
     }

@@ -14,11 +14,11 @@ from contracts.procedures import Restriction
 from contracts.readers import Readers, read_by
 from contracts.registry.views.duty import NightReach
 
-MAX_TEXT_LENGTH, MAX_CREW_LENGTH, MAX_PHONE_LENGTH, MAX_LEADER_LENGTH = 2_000, 30, 30, 60
+MAX_TEXT_LENGTH, MAX_CREW_LENGTH, MAX_PHONE_LENGTH, MAX_NAME_LENGTH = 2_000, 30, 30, 60
 _Text = Annotated[str, words(1, MAX_TEXT_LENGTH)]
-_Leader = Annotated[
+_InstructedBy = Annotated[
     str,
-    words(0, MAX_LEADER_LENGTH),
+    words(0, MAX_NAME_LENGTH),
     read_by(Readers.ORDER),
     described("Whose instruction 批示 it is."),
 ]
@@ -35,7 +35,7 @@ class SuperviseOrder(OrderCommand):
     method: ClassVar[str] = "supervise_order"
     text: Annotated[_Text, read_by(Readers.ORDER)]
     due_on: date
-    leader: _Leader = ""
+    instructed_by: _InstructedBy = ""
 
 
 class EndSupervision(OrderCommand):
@@ -71,7 +71,7 @@ class SuperviseCase(DispatchCommand[SupervisionReceipt]):
     grid: str
     text: Annotated[_Text, read_by(Readers.ORDER)]
     due_on: date
-    leader: _Leader = ""
+    instructed_by: _InstructedBy = ""
     restriction: Restriction | UnsetType = UNSET
 
 
@@ -106,7 +106,7 @@ class SupervisionEntry(msgspec.Struct, frozen=True, kw_only=True):
     role: str
     text: str
     due_on: date | None = None
-    leader: str = ""
+    instructed_by: str = ""
     name: str | msgspec.UnsetType = msgspec.UNSET
 
 
@@ -123,7 +123,7 @@ class CentreSupervision(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date
     at_centre: bool
     entries: tuple[SupervisionEntry, ...]
-    leader: str = ""
+    instructed_by: str = ""
     excerpt: str = ""
     ended_at: datetime | None = None
 

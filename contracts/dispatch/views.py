@@ -62,13 +62,13 @@ class PartView(msgspec.Struct, frozen=True, kw_only=True):
 class SupervisionView(msgspec.Struct, frozen=True, kw_only=True):
     """督办: a supervisor's instruction, given at the time `at`, to be carried out by the end of `due_on`.
 
-    `leader` says whose instruction 批示 it is, if anybody's.
+    `instructed_by` says whose instruction 批示 it is, if anybody's.
     """
 
     text: str
     due_on: date
     at: datetime
-    leader: str = ""
+    instructed_by: str = ""
 
 
 class AnswerView(msgspec.Struct, frozen=True, kw_only=True):
@@ -163,8 +163,8 @@ class OrderEntry(msgspec.Struct, frozen=True, kw_only=True):
     """A step of an order in which somebody gave a reason or a result.
 
     `department` is the one that made the request, got the answer, completed its part or was excused. `detail`
-    can have `text`, `days`, `cause` (of a suspension), `review_on`, `due_on` and `leader` (of a
-    supervision), `contact_channel`, `contact_at` and `contact_note`. A supervision and its end have the
+    can have `text`, `days`, `cause` (of a suspension), `review_on`, `due_on` and `instructed_by` (of
+    a supervision), `contact_channel`, `contact_at` and `contact_note`. A supervision and its end have the
     supervisor's `role`; district staff also get the supervisor's `account` and, when they list the orders of
     a case, the supervisor's `name`.
 

@@ -20,7 +20,7 @@ SELECT t.order_id, t.at, t.step, coalesce(t.detail ->> 'party', o.lead) AS depar
            'cause', t.detail ->> 'reason',
            'review_on', t.detail ->> 'review_on',
            'due_on', CASE t.step WHEN 'supervise' THEN t.detail ->> 'due_on' END,
-           'leader', nullif(t.detail ->> 'leader', ''),
+           'instructed_by', nullif(t.detail ->> 'instructed_by', ''),
            'role', CASE WHEN t.step IN ('supervise', 'end_supervision') THEN t.by END,
            'account', CASE WHEN t.step IN ('supervise', 'end_supervision') THEN t.detail ->> 'account' END,
            'contact_channel', r.contact ->> 'channel',

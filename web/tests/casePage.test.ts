@@ -151,7 +151,7 @@ test('an order is urged with one key, and supervised until a day', async () => {
   await press('列入督办')
   await posts(
     ['/cases/c/urging', {}],
-    ['/orders/o/supervision', { text: '请排查整条管线', leader: '王区长', due_on: '2099-01-01' }],
+    ['/orders/o/supervision', { text: '请排查整条管线', instructed_by: '王区长', due_on: '2099-01-01' }],
   )
 })
 

@@ -225,7 +225,7 @@ test('a leader finds a supervised case without an order, and changes the instruc
   await press('修改督办要求')
   await fill('督办期限', '2099-01-05')
   await press('保存')
-  expect(await app.sent('/supervision')).toEqual({ text: '今天派遣。', leader: '', due_on: '2099-01-05' })
+  expect(await app.sent('/supervision')).toEqual({ text: '今天派遣。', instructed_by: '', due_on: '2099-01-05' })
 })
 
 test('a dispatcher answers a supervision among the to-dos', async () => {

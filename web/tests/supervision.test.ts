@@ -14,7 +14,7 @@ test('a supervised order is listed with the date of its supervision, and whose i
     state: 'offered',
     excerpt: '路灯不亮',
     parts: [{ department: 'CGJ', state: 'open', due_at: '2020-01-05T00:00:00Z' }],
-    supervision: { text: '今天办结。', leader: '王区长', due_on: '2099-01-05' },
+    supervision: { text: '今天办结。', instructed_by: '王区长', due_on: '2099-01-05' },
   }
   account.value = { roles: ['inspector'] } as typeof account.value
   fakeServer(({ path }) => json({ items: path.startsWith('/orders?supervised') ? [order] : [] }))

@@ -15,7 +15,7 @@ STEERING = Feature(
     hooks=(
         CASE_TEXTS.attach(
             TextTable("work_order_note", "note_id", ("text",)),
-            TextTable("supervision", "case_id", ("text", "leader", "entries")),
+            TextTable("supervision", "case_id", ("text", "instructed_by", "entries")),
         ),
     ),
     matters=MATTERS,

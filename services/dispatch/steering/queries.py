@@ -50,7 +50,7 @@ WITH_ORDERS = supervision.outerjoin(
 ).outerjoin(work_order, work_order.c.id == work_order_case.c.order_id)
 _SUPERVISIONS = (
     sa.select(
-        *supervision.c["case_id", "text", "leader", "due_on", "entries", "ended_at"],
+        *supervision.c["case_id", "text", "instructed_by", "due_on", "entries", "ended_at"],
         NUMBER.label("number"),
         text_at(RESTRICTION, "accused_role").label("accused"),
         IS_AT_CENTRE.label("at_centre"),

@@ -14,7 +14,7 @@ from contracts.department import OrderSupervised, OrderUrged
 from contracts.dispatch import events
 from contracts.dispatch.steering import (
     MAX_CREW_LENGTH,
-    MAX_LEADER_LENGTH,
+    MAX_NAME_LENGTH,
     MAX_TEXT_LENGTH,
     AssignOrder,
     SuperviseCase,
@@ -77,7 +77,7 @@ class Supervision(msgspec.Struct, frozen=True, kw_only=True):
     due_on: date
     at: datetime
     supervisor: UUID
-    leader: str = ""
+    instructed_by: str = ""
     ended_at: datetime | None = None
     reminded: Reminder | None = None
     order_id: UUID | None = None
@@ -137,8 +137,10 @@ def check_instruction(
     text = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH)
     if command.due_on < to_local_day(now):
         raise Invalid("choose today or a later day", field="due_on")
-    leader = fit_text(command.leader, "leader", 0, MAX_LEADER_LENGTH)
-    return SupervisionEntry(at=now, by=by, role=role, text=text, due_on=command.due_on, leader=leader)
+    instructed_by = fit_text(command.instructed_by, "instructed_by", 0, MAX_NAME_LENGTH)
+    return SupervisionEntry(
+        at=now, by=by, role=role, text=text, due_on=command.due_on, instructed_by=instructed_by
+    )
 
 
 def is_at_centre(order: WorkOrder) -> bool:
@@ -161,7 +163,7 @@ def supervise(order: WorkOrder, supervision: Supervision, *, now: datetime) -> S
         messages=_build_supervision_messages(order, due_on),
         detail={
             "text": supervision.text,
-            "leader": supervision.leader,
+            "instructed_by": supervision.instructed_by,
             "due_on": due_on.isoformat(),
             "account": str(supervision.supervisor),
         },

@@ -160,7 +160,7 @@ def _supervise(
     )
     order, earlier = _find_current_order(case_id, uow), uow.store(Supervisions).get(case_id)
     if (order or label).restriction.confidential:
-        entry = replace(entry, text=mask_numbers(entry.text), leader=mask_numbers(entry.leader))
+        entry = replace(entry, text=mask_numbers(entry.text), instructed_by=mask_numbers(entry.instructed_by))
     entries = () if earlier is None else earlier.entries
     supervision = Supervision(
         case_id=case_id,
@@ -168,7 +168,7 @@ def _supervise(
         due_on=command.due_on,
         at=uow.now,
         supervisor=entry.by,
-        leader=entry.leader,
+        instructed_by=entry.instructed_by,
         label=label,
         entries=entries,
     )

@@ -178,7 +178,7 @@ supervision = sa.Table(
     sa.Column("due_on", sa.Date, nullable=False),
     sa.Column("at", _TIME, nullable=False),
     sa.Column("supervisor", UUID, nullable=False),
-    sa.Column("leader", sa.Text, nullable=False, server_default=""),
+    sa.Column("instructed_by", sa.Text, nullable=False, server_default=""),
     sa.Column("reminded", sa.Text),
     sa.Column("order_id", UUID),
     sa.Column("label", JSONB),

@@ -75,7 +75,7 @@ def _select_details() -> Query:
         supervision.c.case_id == _order.c.case_id, supervision.c.ended_at.is_(None), is_current
     )
     streets = sa.select(departments.c.code).where(departments.c.streets != inline("[]"))
-    supervision_view = _build_object(*supervision.c["text", "leader", "due_on", "at"])
+    supervision_view = _build_object(*supervision.c["text", "instructed_by", "due_on", "at"])
     return (
         sa.select(
             _order,

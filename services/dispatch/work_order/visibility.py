@@ -41,7 +41,9 @@ _INTERNAL = (Step.PASS_DOWN, Step.SUBMIT_DRAFT, Step.SEND_DRAFT_BACK, Step.APPRO
 # Which of an entry's readers get a detail. One that is not listed, such as `account`, is for the centre.
 _DETAILS = {
     **dict.fromkeys(("text", "contact_channel", "contact_at"), Readers.REPORTER),
-    **dict.fromkeys(("to", "next", "days", "cause", "review_on", "due_on", "leader", "role"), Readers.ORDER),
+    **dict.fromkeys(
+        ("to", "next", "days", "cause", "review_on", "due_on", "instructed_by", "role"), Readers.ORDER
+    ),
     "contact_note": get_readers(ContactRecord, "note"),
 }
 

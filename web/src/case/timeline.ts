@@ -50,7 +50,7 @@ const FACT_FORMATTERS: Record<string, (value: string, event: RawEvent, names: Na
   co_handlers: (codes, { at }, names) => t.facts.coHandlers(codes.split(',').map(code => names.department(code, at))),
   to: (code, { at }, names) => t.facts.to(names.department(code, at)),
   suggested: (code, { at }, names) => t.facts.suggested(names.department(code, at)),
-  leader: who => t.facts.leader(who),
+  instructed_by: who => t.facts.instructedBy(who),
   grid: (code, { at }, names) => names.place(code, at),
   moved_with: cause => absenceWords.movedWith[cause] ?? '',
   absence: (cause, { detail }) => absenceWords.describe(detail.absent_part!, cause),

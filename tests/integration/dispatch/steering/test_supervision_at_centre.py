@@ -38,7 +38,9 @@ def do(database: Database, kind: Any, who: Principal, **fields: Any) -> str:
 def supervise(database: Database, who: Principal = INSPECTOR) -> str:
     due_on = to_local_day(let_pass(database, timedelta())) + timedelta(days=5)
     label = {"number": CASE.number, "community": CASE.community, "grid": CASE.grid}
-    return do(database, steering.SuperviseCase, who, text="今天派遣", leader="王区长", due_on=due_on, **label)
+    return do(
+        database, steering.SuperviseCase, who, text="今天派遣", instructed_by="王区长", due_on=due_on, **label
+    )
 
 
 def waiting(database: Database) -> list[str]:
@@ -74,12 +76,12 @@ def test_the_centre_answers_for_a_supervision_until_a_department_gets_the_order(
 def test_whose_instruction_it_is_reaches_the_department_but_not_the_bus(database: Database) -> None:
     supervise(database)
     (listed,) = list_supervisions(database, DISPATCHER, steering.ListCentreSupervisions()).items
-    assert (listed.leader, listed.entries[0].leader) == ("王区长", "王区长")
+    assert (listed.instructed_by, listed.entries[0].instructed_by) == ("王区长", "王区长")
     hear(database, CASE)
     assert times_told(database, LEAD) == 1
     order = get_order(database, officer(), GetOrder(order_id=ORDER))
     assert order.supervision is not None
-    assert (order.supervision.leader, order.history[-1].detail["leader"]) == ("王区长", "王区长")
+    assert order.supervision.instructed_by == order.history[-1].detail["instructed_by"] == "王区长"
     assert "王区长" not in repr((sent(database), sent(database, to=LEAD)))
 
 

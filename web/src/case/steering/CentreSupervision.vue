@@ -8,7 +8,7 @@ import { isPast } from '../../time/clock'
 import { formatFullDate, formatDateTime } from '../../time/format'
 import ProgressForm from './ProgressForm.vue'
 import './demands.css'
-import { formatAuthor, formatLeader } from './supervision'
+import { formatAuthor, formatInstructedBy } from './supervision'
 import { t } from './words'
 
 /** Shows supervision instructions and progress reports from while no department had the case. */
@@ -41,7 +41,7 @@ const isLate = computed(() => isPast(endOfDay(supervision.value?.due_on ?? '')))
   >
     <template v-if="supervision.at_centre && !hideInstruction">
       <strong>{{ (isLate ? t.supervisedLate : t.supervised)(formatFullDate(supervision.due_on)) }}</strong>
-      <p v-if="supervision.leader">{{ formatLeader(supervision) }}</p>
+      <p v-if="supervision.instructed_by">{{ formatInstructedBy(supervision) }}</p>
       <p>{{ supervision.text }}</p>
       <p v-if="instruction">{{ t.given(formatAuthor(instruction), formatDateTime(instruction.at)) }}</p>
     </template>
@@ -51,7 +51,7 @@ const isLate = computed(() => isPast(endOfDay(supervision.value?.due_on ?? '')))
         entry.due_on
           ? t.earlier(formatAuthor(entry), formatDateTime(entry.at), formatFullDate(entry.due_on))
           : t.progress(formatAuthor(entry), formatDateTime(entry.at))
-      }}{{ entry.text }} {{ formatLeader(entry) }}
+      }}{{ entry.text }} {{ formatInstructedBy(entry) }}
     </p>
     <p v-if="supervision.ended_at">{{ t.endedAt(formatDateTime(supervision.ended_at)) }}</p>
     <ProgressForm v-if="supervision.at_centre && hasRole('dispatcher')" :case-id="caseId" />

@@ -8,7 +8,7 @@ import type { Names } from '../names'
 import ProgressForm from './ProgressForm.vue'
 import './demands.css'
 import { isPassedToUser, ownDepartment } from './marks'
-import { formatLeader, latestSupervisor } from './supervision'
+import { formatInstructedBy, latestSupervisor } from './supervision'
 import { t } from './words'
 
 /** Shows the urging and supervision of an order, and lets its department report progress. */
@@ -32,7 +32,7 @@ const canReportProgress = computed(() => {
   <section class="demands" :aria-label="t.title">
     <template v-if="order.supervision">
       <strong>{{ (isLate ? t.supervisedLate : t.supervised)(formatFullDate(order.supervision.due_on)) }}</strong>
-      <p v-if="order.supervision.leader">{{ formatLeader(order.supervision) }}</p>
+      <p v-if="order.supervision.instructed_by">{{ formatInstructedBy(order.supervision) }}</p>
       <p>{{ order.supervision.text }}</p>
       <p>{{ t.given(latestSupervisor(orders), formatDateTime(order.supervision.at)) }}</p>
     </template>

@@ -47,7 +47,7 @@ const form = useForm({
   draft: `supervision ${props.view.case_id}`,
   initial: () => ({
     text: supervision.value?.text ?? '',
-    leader: supervision.value?.leader ?? '',
+    instructed_by: supervision.value?.instructed_by ?? '',
     due_on: supervision.value?.due_on ?? '',
     isWriting: false,
   }),
@@ -72,9 +72,9 @@ async function endSupervision() {
 }
 
 async function supervise() {
-  const body = { text: values.text.trim(), leader: values.leader.trim(), due_on: values.due_on }
+  const body = { text: values.text.trim(), instructed_by: values.instructed_by.trim(), due_on: values.due_on }
   // Departments read the instruction, so it must not identify a confidential reporter.
-  const warning = props.view.confidential && checkPrivacy(`${body.leader} ${body.text}`.trim(), props.view)
+  const warning = props.view.confidential && checkPrivacy(`${body.instructed_by} ${body.text}`.trim(), props.view)
   if (warning) throw new FieldErrors({ text: warning })
   if (props.order) await form.post(url('/orders/{order_id}/supervision', props.order), body)
   else await form.post(url('/cases/{case_id}/supervision', props.view), body)
@@ -109,11 +109,11 @@ async function supervise() {
           required
         />
         <TextField
-          v-model="values.leader"
-          :label="t.leader"
-          :hint="t.leaderHow"
-          v-bind="SuperviseOrderLimits.leader"
-          name="leader"
+          v-model="values.instructed_by"
+          :label="t.instructedBy"
+          :hint="t.instructedByHow"
+          v-bind="SuperviseOrderLimits.instructed_by"
+          name="instructed_by"
         />
         <TextField
           id="supervised-until"

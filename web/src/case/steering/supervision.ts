@@ -9,7 +9,8 @@ const END_STEP = 'end_supervision'
 export const formatAuthor = ({ role = '', name }: { role?: string; name?: string }): string =>
   formatRoleAndName(t.roles[role] ?? '', name)
 
-export const formatLeader = ({ leader }: { leader?: string }): string => (leader ? t.facts.leader(leader) : '')
+export const formatInstructedBy = ({ instructed_by }: { instructed_by?: string }): string =>
+  instructed_by ? t.facts.instructedBy(instructed_by) : ''
 
 /** Return who gave the latest instruction on any of a case's orders: a later round inherits it. */
 export function latestSupervisor(orders: readonly OrderView[]): string {
@@ -30,7 +31,7 @@ export function withSupervision(
   const added = (supervision?.entries ?? []).map((entry, index): TimelineLine => ({
     ...createLine(entry.due_on ? 'supervise' : 'report_progress', entry.at, `supervision ${index}`),
     who: formatAuthor(entry),
-    facts: [formatLeader(entry), entry.due_on ? words.dueBy(formatFullDate(entry.due_on)) : ''].filter(Boolean),
+    facts: [formatInstructedBy(entry), entry.due_on ? words.dueBy(formatFullDate(entry.due_on)) : ''].filter(Boolean),
     quotes: [{ label: '', text: entry.text }],
   }))
   const endedAt = supervision?.ended_at

@@ -6,7 +6,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OrderView } from '../../api/types'
 import { describeDue } from '../../case/queue/due'
-import { formatLeader } from '../../case/steering/supervision'
+import { formatInstructedBy } from '../../case/steering/supervision'
 import { orderTitle } from '../../district/caseTitle'
 import { inOneLanguage } from '../../district/title'
 import { canDownload } from '../../lib/capabilities'
@@ -63,7 +63,7 @@ const centreRows = computed<QueueRow[]>(() =>
       title: inOneLanguage(each.excerpt ?? '') || each.number,
       note: each.number,
       due: { ...due, text: t.ofSupervision(due.text) },
-      status: [formatLeader(each), t.atCentre].filter(Boolean).join(' · '),
+      status: [formatInstructedBy(each), t.atCentre].filter(Boolean).join(' · '),
     }
   }),
 )
@@ -79,7 +79,7 @@ const orderRows = computed<QueueRow[]>(() => {
     due: deadlineLabel(order),
     certainty: certaintyIfDanger(order),
     status: [
-      order.supervision && (view.value === 'supervised' ? formatLeader(order.supervision) : t.views.supervised),
+      order.supervision && (view.value === 'supervised' ? formatInstructedBy(order.supervision) : t.views.supervised),
       statusLabel(order),
     ]
       .filter(Boolean)

@@ -7,4 +7,4 @@ down_revision = "0026"
 
 
 def upgrade() -> None:
-    op.execute("ALTER TABLE supervision ADD leader text NOT NULL DEFAULT ''")
+    op.execute("ALTER TABLE supervision ADD instructed_by text NOT NULL DEFAULT ''")
