@@ -1,10 +1,9 @@
 import { expect, test, vi } from 'vitest'
 import type { CanvassView } from '../src/api/types'
 import { exportPremises } from '../src/desk/canvass/exporting'
-import { Workbook } from '../src/desk/cases/workbook/workbook'
+import { exportTable } from '../src/desk/workbook'
 
-vi.mock('../src/api/client', async original => ({ ...(await original<object>()), save: vi.fn() }))
-vi.mock('../src/desk/cases/workbook/workbook')
+vi.mock('../src/desk/workbook')
 
 test('the file of premises has the note of the answer that counts, and no worker', async () => {
   const shop = (result: string, ...notes: string[]) => ({
@@ -16,7 +15,7 @@ test('the file of premises has the note of the answer that counts, and no worker
   })
   const targets = [shop('failed', '没有灭火器', '灭火器过期'), shop('refused', '不让进后厨')]
   await exportPremises({ subject: 'premises', questions: ['灭火器有效'], targets } as unknown as CanvassView)
-  const rows = vi.mocked(Workbook.prototype).add.mock.calls[0]![0]
+  const rows = vi.mocked(exportTable).mock.calls[0]![2]
   expect(rows.map(row => row[6])).toEqual(['灭火器过期', '不让进后厨'])
   expect(JSON.stringify(rows)).not.toContain('王芳')
 })

@@ -6,7 +6,7 @@ import hearing from '../../tests/support/answers/governance.hearing_view.json'
 import caseView from '../../tests/support/answers/intake.case_view.json'
 import dangers from '../../tests/support/answers/intake.open_dangers.json'
 import { refreshAll } from '../src/api/query'
-import { Workbook } from '../src/desk/cases/workbook/workbook'
+import * as workbook from '../src/desk/workbook'
 import { navigate } from '../src/router/router'
 import { field, fill, find, openApp, press, says, textsOf } from './app'
 import { pressKeys } from './controls'
@@ -261,7 +261,7 @@ test('the page and the dossier say who supervised and why there is no address; n
 })
 
 test('the supervised cases are exported with their instructions, but without confidential words', async () => {
-  const added = vi.spyOn(Workbook.prototype, 'add')
+  const added = vi.spyOn(workbook, 'exportTable')
   const supervised = { ...order, case_id: 'secret', supervision: { text: '=今天办结', due_on: '2099-01-05' } }
   await openDesk('/desk/supervision', 'inspector', {
     ...SUPERVISED,

@@ -11,7 +11,7 @@ import { mount, openAs } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
 
-vi.mock('../src/desk/lists/exporting')
+vi.mock('../src/desk/workbook')
 
 test.each([
   ['序号\t姓 名\t"身份证\n号码"\t*年龄（周岁）\t\t备注\t\r\n', 'serial,name,id_number,age,,'],

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { exportTable } from '../src/desk/lists/exporting'
+import { exportTable } from '../src/desk/workbook'
 import ProposalForm from '../src/desk/tasks/ProposalForm.vue'
 import ReportForm from '../src/desk/tasks/ReportForm.vue'
 import { describeRequest } from '../src/desk/tasks/task'
@@ -11,7 +11,7 @@ import { openAs } from './pages'
 import { openPane } from './panes'
 import { waitFor, waitUntil } from './waiting'
 
-vi.mock('../src/desk/lists/exporting')
+vi.mock('../src/desk/workbook')
 vi.mock('../src/desk/Frame.vue', () => ({
   default: (_: unknown, { slots }: { slots: { default(): unknown } }) => slots.default(),
 }))

@@ -6,7 +6,7 @@ import { t as facts } from '../../care/facts/words'
 import { nameOfCode } from '../../district/names'
 import { canDownload } from '../../lib/capabilities'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { exportTable } from './exporting'
+import { exportTable } from '../workbook'
 import ScrollingTable from './ScrollingTable.vue'
 import { t } from './words'
 

@@ -4,7 +4,7 @@ import { useSearch } from '../../api/search'
 import type { ResidentListing, ResidentNumbers } from '../../api/types'
 import { useForm } from '../../forms/form'
 import { defaultColumns, requiredColumns, toTable } from './columns'
-import { exportTable } from './exporting'
+import { exportTable } from '../workbook'
 import { emptyFilter, toPeopleFilter } from './filter'
 import { t } from './words'
 

@@ -1,15 +1,13 @@
-import { api, save } from '../../api/client'
+import { api } from '../../api/client'
 import { readPages } from '../../api/listQuery'
 import { url } from '../../api/routes'
 import type { CentreSupervision, OrderPage } from '../../api/types'
 import { dutyUnitCode } from '../../case/steering/dutyUnit'
-import { endOfDay, localDay } from '../../time/calendar'
 import { named, words } from '../../words/words'
 import { t as caseWords } from '../cases/words'
-import { Workbook } from '../cases/workbook/workbook'
+import { exportTable, type Cell } from '../workbook'
 import { t } from './words'
 
-const COLUMN_WIDTHS = [25, 50, 20, 14, 50, 17, 50]
 const BATCH_SIZE = 500
 const MAX_ORDERS = 100_000
 
@@ -43,23 +41,23 @@ export async function exportSupervised(): Promise<void> {
     api.get('/centre-supervisions'),
   ])
   const remaining = listSupervisedCases(orders, atCentre.items)
-  const workbook = new Workbook(t.columns.map((name, index) => ({ name, width: COLUMN_WIDTHS[index]! })))
+  const rows: Cell[][] = []
   while (remaining.length) {
     const batch = remaining.splice(0, BATCH_SIZE)
     const { items } = await api.post('/cases/table/rows', { case_ids: batch.map(each => each.case_id) })
     // Files get passed around, so they never contain confidential text.
     const texts = new Map(items.map(row => [row.case_id, row.confidential ? caseWords.notExported : row.text]))
-    workbook.add(
-      batch.map(({ case_id: id, number, unit, state, text, due_on: day, progress }) => [
+    rows.push(
+      ...batch.map(({ case_id: id, number, unit, state, text, due_on: day, progress }) => [
         number,
         texts.get(id),
         unit,
         state,
         text,
-        new Date(endOfDay(day)),
+        day,
         progress,
       ]),
     )
   }
-  save(await workbook.finish(), `${t.supervisedList}-${localDay(0)}.xlsx`)
+  await exportTable(t.supervisedList, [...t.columns], rows)
 }
