@@ -86,6 +86,6 @@ test('a hot place opens its cases of the period in the address', async () => {
   onTestFinished(() => void (location.hash = ''))
   const { page, paths } = show(Recurring)
   await waitFor(() => expect(page.querySelector('a[href="/cases/k"]')?.textContent).toContain('暖气不热'))
-  expect(page.querySelector('h2')!.textContent).toBe('白鹭花园')
+  expect([...page.querySelectorAll('h2')].pop()!.textContent).toBe('白鹭花园')
   expect(paths().pop()).toMatch(/^\/hot-places\/cases\?place=e2&since=[\d-]+-01&until=[\d-]+-01/)
 })
