@@ -3,12 +3,12 @@
 import csv
 import io
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec.structs import asdict
 
 from chassis.spreadsheet import format_cell
-from contracts.intake.views.cases import CasePart
+from contracts.intake.views.cases import CasePart, Channel
 from contracts.intake.views.exports import Encoding, ExportView, Language
 from contracts.intake.views.table import ExportedCase
 from contracts.terms import TERMS
@@ -17,16 +17,22 @@ from gateway.category_names import find_name_key
 from gateway.place_labels import WHOLE_DISTRICT, build_label_key
 
 # What people read comes first, and then the codes.
-_COLUMNS = {
+COLUMNS = {
     "number": "案件编号",
+    "city_number": "市工单编号",
+    "source": "来源",
+    "city_kind": "诉求类型",
     "text": "内容",
     "address": "地址",
+    "street_name": "镇街名称",
     "community_name": "社区名称",
     "grid_name": "网格名称",
     "category_name": "类别名称",
     "lead_name": "主办部门名称",
     "state_name": "进展",
     "reported_at": "上报时间",
+    "signed_at": "签收时间",
+    "answered_at": "办结时间",
     "due_at": "到期时间",
     "overdue": "现已超期",
     "result": "处置结果",
@@ -50,7 +56,7 @@ _COLUMNS = {
     "grid_number": "网格编码",
     "lead_number": "主办部门编号",
 }
-_NAMED = ("community", "grid", "lead", "category_group", "category_subgroup")
+_NAMED = ("street", "community", "grid", "lead", "category_group", "category_subgroup")
 # A spreadsheet would take these for a date, a fraction or a power of ten.
 _NOT_A_NUMBER = re.compile(r"\d+([-./]\d+){1,2}|\d+[eE]\d+")
 _CLOSURES = {
@@ -60,6 +66,15 @@ _CLOSURES = {
     "conference": Name(zh="联席会议决定不再办理", en="Ended by the joint conference"),
     "unreachable": Name(zh="没有联系上上报人", en="Reporter could not be reached"),
     "self": Name(zh="当场解决", en="Settled on the spot"),
+}
+_CHANNELS = {
+    Channel.APP: Name(zh="手机", en="Mobile"),
+    Channel.WEB: Name(zh="网页", en="Web"),
+    Channel.COUNTER: Name(zh="窗口", en="Counter"),
+    Channel.HOTLINE: Name(zh="热线", en="Hotline"),
+    Channel.PHONE: Name(zh="电话", en="Telephone"),
+    Channel.DOOR: Name(zh="上门", en="At the door"),
+    Channel.MEETING: Name(zh="议事会议", en="Meeting"),
 }
 _CONFIDENTIAL = Name(zh="（保密件，内容不导出）", en="(Confidential; not exported)")
 _WITHHELD = Name(zh="（无权查看）", en="(Withheld from you)")
@@ -73,18 +88,20 @@ _OVERDUE = Name(zh="已超期", en="Overdue")
 _TO_REDIRECT = Name(zh="待改派", en="To be redirected")
 
 
-def encode_header(export: ExportView) -> bytes:
+def encode_header(export: ExportView, columns: Sequence[str]) -> bytes:
     """Return the start of the file: the byte order mark for UTF-8, and the header row."""
-    names = _COLUMNS.values() if export.language is Language.ZH else _COLUMNS
+    names = [COLUMNS[each] if export.language is Language.ZH else each for each in columns]
     mark = "\ufeff" if export.encoding is Encoding.UTF_8 else ""
-    return mark.encode(export.encoding) + _encode_csv([list(names)], export.encoding)
+    return mark.encode(export.encoding) + _encode_csv([names], export.encoding)
 
 
-def encode_rows(cases: Iterable[ExportedCase], names: Mapping[str, Name], export: ExportView) -> bytes:
+def encode_rows(
+    cases: Iterable[ExportedCase], names: Mapping[str, Name], export: ExportView, columns: Sequence[str]
+) -> bytes:
     """Return the rows of cases. `names` has those of places, departments and categories."""
     rows = (_collect_values(each, names) for each in cases)
     return _encode_csv(
-        ([_format(row, column, export) for column in _COLUMNS] for row in rows), export.encoding
+        ([_format(row, column, export) for column in columns] for row in rows), export.encoding
     )
 
 
@@ -105,6 +122,7 @@ def _collect_values(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, 
         **_name_wider_place(case, names),
         "category_name": names.get(find_name_key(names, case.category, case.meaning), case.category),
         "state_name": _TO_REDIRECT if awaits_redirect else TERMS.life_cycles["case"].states[case.state],
+        "source": case.city_source or (case.channel and _CHANNELS[case.channel]),
         "closure_name": _CLOSURES.get(values["closure"]),
         "overdue": _OVERDUE if case.late else None,
     }

@@ -84,15 +84,23 @@ class FindOrderToConclude(DispatchQuery[UUID | None]):
 
 
 class ResultTexts(msgspec.Struct, frozen=True, kw_only=True):
-    """The lead departments' results, by the id of the order or case that was asked for."""
+    """The lead departments' results, by the id of the case."""
 
     texts: dict[UUID, str]
 
 
-class ListResultTexts(DispatchQuery[ResultTexts]):
-    """The result texts of these orders, omitting orders that have none or that the caller may not see."""
+class OrderOutcome(msgspec.Struct, frozen=True, kw_only=True):
+    """When an order was signed for and answered, and its result if the caller may read it."""
 
-    method: ClassVar[str] = "result_texts"
+    signed_at: datetime | None
+    answered_at: datetime | None
+    result: str | None
+
+
+class ListOrderOutcomes(DispatchQuery[dict[UUID, OrderOutcome]]):
+    """The outcomes of those of these orders that the caller may see."""
+
+    method: ClassVar[str] = "order_outcomes"
     order_ids: tuple[UUID, ...]
 
 

@@ -56,6 +56,12 @@ class ExportView(msgspec.Struct, frozen=True, kw_only=True):
     expires_at: datetime
 
 
+class ExportColumns(msgspec.Struct, frozen=True, kw_only=True):
+    """The Chinese heading of each column. An English file has the columns' names as its headings."""
+
+    headings: dict[str, str]
+
+
 class ExportChunk(msgspec.Struct, frozen=True, kw_only=True):
     """A part of an export's cases."""
 

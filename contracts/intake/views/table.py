@@ -7,7 +7,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from contracts.categories import Meaning
-from contracts.intake.views.cases import CasePart, CaseSummary
+from contracts.intake.views.cases import CasePart, CaseSummary, Channel
 from contracts.vocabulary import Building
 
 EXPORT_BATCH_SIZE = 500
@@ -52,7 +52,8 @@ class TicketLabels(msgspec.Struct, frozen=True, kw_only=True):
 class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
     """A case with as much of its text and address as the caller may read.
 
-    `result` is the lead department's answer, which the gateway adds. The numbers are the district's own.
+    The gateway adds the lead's answer, `result`, and when its order was signed for and answered. The numbers
+    of places and of the lead are the district's own. The `city_` fields are those of the city's ticket.
     An empty field of one of the `withheld_parts` says nothing.
     """
 
@@ -73,6 +74,13 @@ class ExportedCase(msgspec.Struct, frozen=True, kw_only=True):
     score: int | None
     order_id: UUID | None
     result: str | None = None
+    signed_at: datetime | None = None
+    answered_at: datetime | None = None
+    street: str | None = None
+    channel: Channel | None = None
+    city_number: str | None = None
+    city_source: str | None = None
+    city_kind: str | None = None
     step: int | None = None
     urgency: str | None = None
     cycle: int = 0

@@ -1,15 +1,17 @@
 """Exports: lists of cases as files, which are written while they are fetched."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any
 from uuid import UUID
 
 from flask import Response, stream_with_context
+from marshmallow.validate import Length
+from webargs.fields import DelimitedList
 
 from chassis.local_time import to_local_day
 from contracts.intake.commands.exports import ExportFilters, MakeExport
 from contracts.intake.queries import GetExport, GetExportChunk
-from contracts.intake.views.exports import ExportReceipt, ExportState, ExportView
+from contracts.intake.views.exports import ExportColumns, ExportReceipt, ExportState, ExportView
 from gateway import case_file
 from gateway.app_services import app_services, principal, send_command, send_query
 from gateway.http.headers import command_id, derived_id
@@ -19,6 +21,7 @@ from gateway.routes.intake.notes import STAFF
 from gateway.routes.intake.table import read_cases
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
+from gateway.schemas.fields import OneOf, Strict
 
 routes = Routes("exports", "Lists of cases as files.")
 
@@ -27,6 +30,19 @@ _CSV = "text/csv"
 # In the body, the filters are fields beside the format.
 _FILTERS = body_of(ExportFilters)
 _BODY = body_of(MakeExport, without=("command_id", "export_id", "filters"), base=_FILTERS)
+_COLUMNS = DelimitedList(
+    OneOf(case_file.COLUMNS),
+    load_default=lambda: list(case_file.COLUMNS),
+    validate=Length(1, len(case_file.COLUMNS), error="length"),
+    metadata={"description": "The file's columns in order, separated by commas. By default, all."},
+)
+_FILE = Strict.from_dict({"columns": _COLUMNS}, name="ExportFile")
+
+
+@routes.view("GET", "/exports/columns", STAFF, answer=ExportColumns)
+def export_columns() -> Response:
+    """Return the columns that an export can have, with their Chinese headings."""
+    return answer(ExportColumns(headings=case_file.COLUMNS))
 
 
 @routes.view(
@@ -67,10 +83,11 @@ routes.query(_EXPORT, GetExport, STAFF, public_api=True, problems=("not_found",)
     f"{_EXPORT}/file",
     STAFF,
     public_api=True,
+    query=_FILE,
     binary=(_CSV,),
     problems=("not_found", "export_not_ready"),
 )
-def export_file(export_id: UUID) -> Response:
+def export_file(query: dict[str, Any], export_id: UUID) -> Response:
     """Return one of your exports as CSV: its cases as they are now, as far as you may read them.
 
     It names no reporter, and has no text or address of a confidential case.
@@ -79,7 +96,7 @@ def export_file(export_id: UUID) -> Response:
     if export.state is not ExportState.READY:
         raise ExportNotReady(state=export.state)
     response = Response(
-        stream_with_context(_write_file(export)),
+        stream_with_context(_write_file(export, query["columns"])),
         content_type=f"{_CSV}; charset={export.encoding}; header=present",
     )
     response.headers["Cache-Control"] = "private, no-store"
@@ -88,9 +105,9 @@ def export_file(export_id: UUID) -> Response:
     return response
 
 
-def _write_file(export: ExportView) -> Iterator[bytes]:
+def _write_file(export: ExportView, columns: Sequence[str]) -> Iterator[bytes]:
     names = app_services().names.get() or {}
-    yield case_file.encode_header(export)
+    yield case_file.encode_header(export, columns)
     for number in range(export.chunks):
         chunk = send_query(GetExportChunk(export_id=export.export_id, number=number))
-        yield case_file.encode_rows(read_cases(chunk.case_ids), names, export)
+        yield case_file.encode_rows(read_cases(chunk.case_ids), names, export, columns)

@@ -6,9 +6,9 @@ from uuid import UUID
 
 import structlog
 from flask import Response
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
-from contracts.dispatch.queries import ListResultTexts
+from contracts.dispatch.queries import ListOrderOutcomes
 from contracts.intake.table import GetTablePage, ListExportedCases, ListTicketLabels
 from contracts.intake.views.table import ExportedCase, ExportedCases, TablePage
 from gateway.app_services import principal, send_query
@@ -63,11 +63,9 @@ def read_cases(case_ids: Iterable[UUID]) -> tuple[ExportedCase, ...]:
     """Return cases with their texts and results, and log who has read how many."""
     cases = send_query(ListExportedCases(case_ids=tuple(case_ids))).items
     order_ids = tuple(each.order_id for each in cases if each.order_id)
-    results = send_query(ListResultTexts(order_ids=order_ids)).texts if order_ids else {}
+    outcomes = send_query(ListOrderOutcomes(order_ids=order_ids)) if order_ids else {}
+    added = {each.case_id: asdict(outcomes[each.order_id]) for each in cases if each.order_id in outcomes}
     work = decided.add_decisions_to_texts({each.case_id: each.text for each in cases})
-    items = tuple(
-        replace(each, text=work[each.case_id], result=results.get(each.order_id) if each.order_id else None)
-        for each in cases
-    )
+    items = tuple(replace(each, text=work[each.case_id], **added.get(each.case_id, {})) for each in cases)
     log.info("cases.exported", account_id=str(principal().subject), rows=len(items))
     return items

@@ -18,9 +18,10 @@ from contracts.dispatch.queries import (
     FindOrderToConclude,
     GetOrder,
     ListLatestResults,
+    ListOrderOutcomes,
     ListOrders,
     ListOrdersOfCase,
-    ListResultTexts,
+    OrderOutcome,
     ResultTexts,
 )
 from contracts.dispatch.views import OrderPage, OrderView
@@ -132,12 +133,21 @@ def list_orders_of_case(database: Database, principal: Principal, query: ListOrd
     return OrderPage(items=views, next_cursor=None)
 
 
-def list_result_texts(database: Database, principal: Principal, query: ListResultTexts) -> ResultTexts:
-    """Return the results of the given orders that the caller may see."""
+def list_order_outcomes(
+    database: Database, principal: Principal, query: ListOrderOutcomes
+) -> dict[UUID, OrderOutcome]:
+    """Return the outcomes of the given orders that the caller may see."""
     with database.reading() as connection:
-        found = reads.list_completed(connection, query.order_ids)
-    seen = (each for each in found if may_follow(principal, each) and may_read(principal, each))
-    return ResultTexts(texts={each.order.id: each.papers.result_text or "" for each in seen})
+        found = reads.list_by_id(connection, query.order_ids)
+    return {
+        each.order.id: OrderOutcome(
+            signed_at=each.order.signed_at,
+            answered_at=each.order.completed_at,
+            result=each.papers.result_text if may_read(principal, each) else None,
+        )
+        for each in found
+        if may_follow(principal, each)
+    }
 
 
 def list_latest_results(database: Database, principal: Principal, query: ListLatestResults) -> ResultTexts:
@@ -292,5 +302,5 @@ QUERIES = (
     answer(ListOrdersOfCase, list_orders_of_case),
     answer(FindOrderToConclude, proceedings.find_order_to_conclude),
     answer(ListLatestResults, list_latest_results),
-    answer(ListResultTexts, list_result_texts),
+    answer(ListOrderOutcomes, list_order_outcomes),
 )

@@ -112,7 +112,7 @@ _OF_CASE = _DETAILS.where(_order.c.case_id == sa.bindparam("case_id")).order_by(
     _order.c.cycle.desc(), _order.c.redirect.desc()
 )
 _COMPLETED = _DETAILS.where(_order.c.result_id.is_not(None))
-_COMPLETED_BY_ID = _COMPLETED.where(equals_any(_order.c.id, "order_ids"))
+_BY_ID = _DETAILS.where(equals_any(_order.c.id, "order_ids"))
 _COMPLETED_OF_CASES = _COMPLETED.where(equals_any(_order.c.case_id, "case_ids")).order_by(
     _order.c.cycle, _order.c.redirect
 )
@@ -238,9 +238,9 @@ def list_of_case(connection: Connection, case_id: UUID) -> list[OrderDetails]:
     return _fetch_details(connection, _OF_CASE, case_id=case_id)
 
 
-def list_completed(connection: Connection, order_ids: tuple[UUID, ...]) -> list[OrderDetails]:
-    """Return those of the given orders that have a result."""
-    return _fetch_details(connection, _COMPLETED_BY_ID, order_ids=list(order_ids))
+def list_by_id(connection: Connection, order_ids: tuple[UUID, ...]) -> list[OrderDetails]:
+    """Return the orders with these ids."""
+    return _fetch_details(connection, _BY_ID, order_ids=list(order_ids))
 
 
 def list_completed_of_cases(connection: Connection, case_ids: tuple[UUID, ...]) -> list[OrderDetails]:

@@ -42,6 +42,7 @@ from services.intake.case.store import reads
 from services.intake.case.store.repository import WaitStore
 from services.intake.hotline.tickets import tickets
 from services.intake.reference.meanings import FIRST_MEANING
+from services.intake.reference.regrouping import load_regrouping
 from services.intake.reference.repository import CategoryStore, load_own_numbers
 from services.intake.reference.values import Category
 from services.intake.table.selection import DUE_AT, GROUP_KEYS, Selection, build_selection
@@ -112,7 +113,29 @@ def list_exported_cases(database: Database, principal: Principal, query: ListExp
             connection, list({each.case.classification.category or "" for each in shown})
         )
         numbers, now = load_own_numbers(connection), cell_now(connection)
-    return ExportedCases(items=tuple(_build_exported(each, categories, numbers, now=now) for each in shown))
+        streets = load_regrouping(connection).streets
+        of_city = _read_tickets(connection, principal, query.case_ids)
+    streets = {**streets, **{each: each for each in streets.values()}}
+    rows = (_build_exported(each, categories, numbers, now=now) for each in shown)
+    return ExportedCases(
+        items=tuple(
+            replace(row, street=streets.get(row.community), **of_city.get(row.case_id, {})) for row in rows
+        )
+    )
+
+
+def _read_tickets(
+    connection: Connection, principal: Principal, case_ids: Sequence[UUID]
+) -> dict[UUID, dict[str, str]]:
+    """Return the `city_` fields of the cases that came as tickets."""
+    query = sa.select(c.case_id, tickets.c.number, tickets.c.source, tickets.c.kind)
+    query = query.join_from(tickets, models.cases, tickets.c.case_id == c.case_id).where(
+        equals_any(c.case_id, "case_ids"), is_visible(get_visibility(principal))
+    )
+    return {
+        case_id: {"city_number": number, "city_source": source, "city_kind": kind}
+        for case_id, number, source, kind in connection.execute(query, {"case_ids": list(case_ids)})
+    }
 
 
 def list_ticket_labels(database: Database, principal: Principal, _query: ListTicketLabels) -> TicketLabels:

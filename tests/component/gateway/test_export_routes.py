@@ -8,8 +8,9 @@ import pytest
 from structlog.testing import capture_logs
 
 from chassis.rpc_client import NoAnswer, RemoteRefusal
+from contracts.dispatch.queries import OrderOutcome
 from contracts.intake.commands.exports import MakeExport
-from contracts.intake.views.cases import CasePart
+from contracts.intake.views.cases import CasePart, Channel
 from contracts.intake.views.exports import (
     Encoding,
     ExportChunk,
@@ -103,7 +104,7 @@ def test_there_is_no_file_before_it_is_whole(cell: Cell, clerk: str, state: Expo
     assert response.get_json()["fields"] == {"state": state}
 
 
-def fetch_row(cell: Cell, view: ExportView, **changes: Any) -> dict[str, str]:
+def fetch_row(cell: Cell, view: ExportView, query: str = "", **changes: Any) -> dict[str, str]:
     unknown = dict.fromkeys(("lead", "due_at", "waits_for", "closed_at", "closure", "score", "order_id"))
     usual = {"state": "closed", "category": "0202", "community": "c01", "grid": "c01-g01", "text": "路灯不亮"}
     fields: dict[str, Any] = {**unknown, **usual, "address": "1号楼", "reported_at": THEN, **changes}
@@ -111,7 +112,7 @@ def fetch_row(cell: Cell, view: ExportView, **changes: Any) -> dict[str, str]:
     cell.rpc.tell("intake", "export_state", view)
     cell.rpc.tell("intake", "export_chunk", ExportChunk(case_ids=(case.case_id,)))
     cell.rpc.tell("intake", "exported_cases", ExportedCases(items=(case,)))
-    response = cell.get(f"{EXPORT}/file", token=cell.token("dispatcher"))
+    response = cell.get(f"{EXPORT}/file{query}", token=cell.token("dispatcher"))
     assert response.headers["Cache-Control"] == "private, no-store"
     text = response.data.decode(view.encoding)
     assert text.startswith("\ufeff") is (view.encoding is Encoding.UTF_8)
@@ -155,6 +156,24 @@ def test_what_people_wrote_stays_text_in_a_spreadsheet(cell: Cell, text: str, wr
 @pytest.mark.parametrize(("plain", "code"), [(False, "0202\t"), (True, "0202")])
 def test_a_code_ends_in_a_tab_unless_plain_codes_are_asked_for(cell: Cell, code: str, *, plain: bool) -> None:
     assert fetch_row(cell, a_view(plain_codes=plain))["category"] == code
+
+
+def test_a_file_has_the_chosen_columns_in_their_order(cell: Cell) -> None:
+    outcome = OrderOutcome(signed_at=THEN, answered_at=None, result=None)
+    cell.rpc.tell("dispatch", "order_outcomes", {EXPORT_ID: outcome})
+    chosen = "?columns=signed_at,answered_at,source,city_number"
+    fields = {"order_id": EXPORT_ID, "channel": Channel.COUNTER, "city_number": "0123"}
+    assert list(fetch_row(cell, a_view(language=Language.ZH), chosen, **fields).items()) == [
+        ("签收时间", "2026-03-02 19:30:00"),
+        ("办结时间", ""),
+        ("来源", "窗口"),
+        ("市工单编号", "0123\t"),
+    ]
+
+
+@pytest.mark.parametrize("columns", ["", "number,phone"])
+def test_a_column_that_does_not_exist_is_refused(cell: Cell, clerk: str, columns: str) -> None:
+    assert code_of(cell.get(f"{EXPORT}/file?columns={columns}", token=clerk)) == "invalid"
 
 
 def test_a_file_has_no_words_of_a_confidential_case(cell: Cell) -> None:

@@ -44,4 +44,12 @@ def test_cases_are_found_classified_at_once_and_exported(district: District, sit
     assert [row["内容"] for row in rows] == [f"'{texts[0]}", *texts[1:], "（保密件，内容不导出）"]
     assert [row["地址"] for row in rows] == [*["0012\t"] * 3, "（保密件，内容不导出）"]
     assert (rows[0]["类别名称"], rows[0]["社区名称"]) == ("路灯故障", "桥头社区")
+    desk.get_by_role("button", name="选择列").click()
+    dialog.get_by_role("button", name="全不选").click()
+    for heading in ("签收时间", "案件编号"):
+        dialog.get_by_text(heading, exact=True).click()
+    dialog.get_by_role("button", name="关闭").click()
+    with desk.expect_download() as download:
+        desk.get_by_role("button", name="导出 Excel").click()
+    assert list(exported_rows(download.value)[0]) == ["案件编号", "签收时间"]
     trail.take(DISPATCHER, secret, "refusal", REFUSAL)

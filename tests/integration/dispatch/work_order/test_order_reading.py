@@ -11,9 +11,9 @@ from contracts.dispatch.queries import (
     FindFilesInOrders,
     GetOrder,
     ListLatestResults,
+    ListOrderOutcomes,
     ListOrders,
     ListOrdersOfCase,
-    ListResultTexts,
 )
 from contracts.registry.events import DepartmentDefined
 from services.dispatch.erasure import find_files_in_orders
@@ -81,9 +81,10 @@ def test_the_file_of_a_result_leads_to_its_case(database: Database) -> None:
 
 def test_results_are_exported_only_to_those_who_may_see_their_orders(database: Database) -> None:
     complete_one(database)
-    query = ListResultTexts(order_ids=(ORDER,))
-    assert queries.list_result_texts(database, DISPATCHER, query).texts == {ORDER: TEXT}
-    assert queries.list_result_texts(database, officer(STRANGER), query).texts == {}
+    query = ListOrderOutcomes(order_ids=(ORDER,))
+    outcome = queries.list_order_outcomes(database, DISPATCHER, query)[ORDER]
+    assert (outcome.result, outcome.signed_at <= outcome.answered_at) == (TEXT, True)
+    assert queries.list_order_outcomes(database, officer(STRANGER), query) == {}
 
 
 def test_the_latest_results_of_cases_are_read_by_the_hotline_and_not_by_strangers(database: Database) -> None:

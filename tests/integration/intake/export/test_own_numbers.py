@@ -7,6 +7,7 @@ from contracts.registry.remits import Remit, RemitKind
 from services.intake.export.runner import EXPORTS
 from tests.integration.intake.district import categories, places, reported
 from tests.integration.intake.export.test_exports import ask, read
+from tests.integration.intake.hotline.test_hotline import a_ticket, imported
 
 REMIT = Remit(kind=RemitKind.STREET, supervisor="ZJJ", places=("c01",), categories=())
 OFFICE = DepartmentDefined(code="HXJD", name_zh="河西街道办事处", name_en="-", remit=REMIT, number="40")
@@ -27,4 +28,17 @@ def test_a_street_office_leads_in_its_own_street_only_and_is_exported_by_its_num
     assert {(row.lead, row.lead_number, row.grid_number) for row in read(intake, export_id)} == {
         ("HXJD", "40", "7101"),
         ("CGJ", None, None),
+    }
+
+
+def test_a_ticket_is_exported_with_the_citys_number_source_and_kind(intake):
+    imported(intake, a_ticket("S-01", source="市长信箱", kind="投诉"))
+    reported(intake)
+    export_id = ask(intake)
+    EXPORTS.run_queued(intake.database)
+    assert {
+        (row.channel, row.city_number, row.city_source, row.city_kind) for row in read(intake, export_id)
+    } == {
+        ("hotline", "S-01", "市长信箱", "投诉"),
+        ("app", None, None, None),
     }

@@ -5,8 +5,10 @@ from msgspec.structs import replace
 
 from chassis.refusal import Invalid
 from contracts.intake.queries import ListCases
+from contracts.intake.table import ListExportedCases
 from contracts.registry.events import Tier
 from services.intake.case.queries.cases import list_cases
+from services.intake.table.queries import list_exported_cases
 from tests.integration.intake.district import DISPATCHER, places, reported
 from tests.integration.intake.figures.test_figures import PERIOD, found
 
@@ -27,6 +29,8 @@ def test_a_street_has_its_own_cases_and_those_of_its_communities(intake):
     redefine(intake, "c01", parent="s01")
     assert listed(intake, street="s01") == listed(intake, street="城关街道") == {first, own}
     assert listed(intake, street="c01") == set()
+    rows = list_exported_cases(intake.database, DISPATCHER, ListExportedCases(case_ids=(first, second, own)))
+    assert [each.street for each in rows.items] == ["s01", None, "s01"]
     redefine(intake, "c02", parent="s01")
     assert listed(intake, street="s01") == listed(intake, street="s01", q="路灯") == {first, second, own}
     with pytest.raises(Invalid):

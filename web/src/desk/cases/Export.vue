@@ -1,15 +1,18 @@
 <script setup lang="ts">
-import { onScopeDispose, ref } from 'vue'
+import { onScopeDispose, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { api, saveFrom } from '../../api/client'
 import { pollJob } from '../../api/poll'
-import { href, url } from '../../api/routes'
+import { href, url, type Query } from '../../api/routes'
 import { canDownload } from '../../lib/capabilities'
+import { loadLocal, saveLocal } from '../../storage/store'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
+import Sheet from '../../ui/Sheet.vue'
 import { inChinese } from '../../words/words'
 import type { TableFilters } from './address'
+import ExportColumns from './ExportColumns.vue'
 import { toRequestBody } from './filterState'
 import { t } from './words'
 
@@ -19,8 +22,15 @@ const exporting = useAction()
 const notice = ref('')
 let controller = new AbortController()
 
+const STORED_AS = 'export columns'
+const columns = ref<string[]>()
+const isChoosing = ref(false)
+void loadLocal<string[]>(STORED_AS).then(stored => (columns.value = stored))
+watch(isChoosing, () => saveLocal(STORED_AS, columns.value && [...columns.value]))
+
 /** Save the export as a file, and return what to tell the user. Throws: Problem, Unreachable, Error. */
 async function exportCases(signal: AbortSignal): Promise<string> {
+  if (columns.value?.length === 0) throw new Error(t.noColumnChosen)
   const view = props.selected.length ? { case_ids: props.selected } : toRequestBody(props.filters)
   const { export_id } = await api.post('/exports', { ...view, language: inChinese() ? 'zh' : 'en' })
   const read = () => api.get(url('/exports/{export_id}', { export_id }))
@@ -28,7 +38,9 @@ async function exportCases(signal: AbortSignal): Promise<string> {
   if (signal.aborted) return t.stopped
   if (job.state === 'too_large') throw new Error(t.tooMany(job.rows - 1))
   // The browser fetches a long file by itself, shows the progress, and goes on if the page is left.
-  saveFrom(href(url('/exports/{export_id}/file', job)))
+  saveFrom(
+    href(url('/exports/{export_id}/file', job, { columns: columns.value } as Query<'/exports/{export_id}/file'>)),
+  )
   return t.exported(job.rows)
 }
 
@@ -53,10 +65,14 @@ if (canDownload) useKeys([{ keys: ['e'], name: () => t.export, handler: () => vo
     </template>
     <span role="status">{{ notice }}</span>
     <span v-if="!canDownload" class="soft">{{ t.exportInBrowser }}</span>
-    <button v-else-if="!exporting.busy" type="button" class="button" @click="start">
-      {{ selected.length ? t.exportSelected : t.export }}
-      <KeyCap of="e" />
-    </button>
+    <template v-else-if="!exporting.busy">
+      <button type="button" class="button plain" @click="isChoosing = true">{{ t.chooseColumns }}</button>
+      <button type="button" class="button" @click="start">
+        {{ selected.length ? t.exportSelected : t.export }}
+        <KeyCap of="e" />
+      </button>
+    </template>
+    <Sheet v-model="isChoosing" :title="t.chooseColumns"><ExportColumns v-model="columns" /></Sheet>
   </div>
 </template>
 
