@@ -837,6 +837,8 @@ SENTENCES = {
     "the number entitled contradicts the register; use the register's, or give a reason and confirm it": (
         "应到人数与名册不符。请按名册的人数，或者写明原因并确认"
     ),
+    "only a whole month that has ended can be frozen": "只能锁定已经结束的整月，请在下月再锁定",
+    "the weights must add up to 100": "四项分值之和应为100分，请调整后再保存",
     "the period must end after it begins": "结束日期应晚于开始日期",
     "the period must end after it begins, within {} days": "结束日期应晚于开始日期，最多相隔{}天",
     "the picture is damaged; take it again or choose another": "照片已损坏或不完整，请重新拍摄或另选一张",

@@ -60,11 +60,12 @@ class FreezeMonth(IntakeCommand[AssessmentReceipt]):
     worked_out: ClassVar[tuple[str, ...]] = ("bulletin",)
     command_id: UUID
     month: _Month
+    as_before: Annotated[bool, described("Undo an unfreezing: put back the bulletin stored last.")] = False
     bulletin: Bulletin | UnsetType = UNSET
 
 
 class UnfreezeMonth(IntakeCommand[AssessmentReceipt]):
-    """解除锁定: let a month's bulletin follow its cases again. The stored one stays on record."""
+    """解除锁定: let a month's bulletin follow its cases again. `as_before` freezes it as it was."""
 
     method: ClassVar[str] = "unfreeze_month"
     command_id: UUID

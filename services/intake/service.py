@@ -3,6 +3,7 @@
 from chassis.entrypoints.service import build_service
 from services.feature import CHASSIS
 from services.intake.archive.feature import ARCHIVE
+from services.intake.bulletin.feature import BULLETIN
 from services.intake.case.feature import CASES
 from services.intake.changes.feature import CHANGES
 from services.intake.danger.feature import DANGERS
@@ -39,6 +40,7 @@ FEATURES = (
     RECURRING,
     REPLIES,
     TABLE,
+    BULLETIN,
     FIGURES,
     ARCHIVE,
     NOTES,

@@ -3,12 +3,16 @@
 import sqlalchemy as sa
 
 from chassis.data.sql import Expression, inline
-from services.intake.figures.tally import WHOLE_DISTRICT, Scope
+from chassis.principal import COMMUNITY_WORK, Principal
+from services.intake.figures.tally import NO_PLACE, WHOLE_DISTRICT, Scope
 from services.intake.reference.regrouping import Regrouping
 
 
 def build_group(rows: sa.FromClause, scope: Scope, places: Regrouping) -> Expression:
-    """Return the SQL for a row's group; `rows` have a community, a grid, a department and a category."""
+    """Return the SQL for a row's group; `rows` have a community, a grid, a department and a category.
+
+    Rows whose lead works elsewhere also have a `lead_community` and a `lead_grid`.
+    """
     match scope:
         case Scope.DISTRICT:
             return sa.cast(inline(WHOLE_DISTRICT), sa.Text)
@@ -18,5 +22,20 @@ def build_group(rows: sa.FromClause, scope: Scope, places: Regrouping) -> Expres
             return places.build_community(rows.c.grid, rows.c.community)
         case Scope.GRID:
             return places.build_grid(rows.c.grid)
+        case Scope.UNIT:
+            grid, community = (rows.c.get(f"lead_{name}", rows.c[name]) for name in ("grid", "community"))
+            is_local = rows.c.department == inline(COMMUNITY_WORK)
+            lead = sa.func.coalesce(rows.c.department, inline(NO_PLACE))
+            return sa.case((is_local, places.build_community(grid, community)), else_=lead)
         case _:
             return rows.c[scope.value]
+
+
+def get_unit(department: str | None, community: str) -> str:
+    """Return the same as `build_group` for `Scope.UNIT`."""
+    return community if department == COMMUNITY_WORK else department or NO_PLACE
+
+
+def get_own_unit(principal: Principal) -> str | None:
+    """Return the department, street office or community for which the caller handles orders."""
+    return principal.working_community or principal.department

@@ -93,6 +93,10 @@ def _select_changes(since: date, until: date) -> sa.CTE:
                 sa.case((~is_added, f[name]), (is_open, main[name])).label(name)
                 for name in ("department", "category")
             ),
+            *(
+                sa.case((is_added, main[name]), else_=f[name]).label(f"lead_{name}")
+                for name in ("community", "grid")
+            ),
             sa.cast(is_added, sa.Integer).label(ADDED),
             sa.cast(homes.satisfied.is_(True), sa.Integer).label(ADDED_SATISFIED),
             sa.case((is_added, inline(0)), else_=f.visits).label(REPLACED),
@@ -113,7 +117,7 @@ def count_changes(
     changes = _select_changes(since, until)
     group = build_group(changes, scope, places)
     query = sa.select(group, *(sa.func.sum(changes.c[name]) for name in MERGED_COUNTERS)).group_by(group)
-    found = connection.execute(query.where(group != inline(NO_PLACE)))
+    found = connection.execute(query if scope is Scope.UNIT else query.where(group != inline(NO_PLACE)))
     return {code: dict(zip(MERGED_COUNTERS, sums, strict=True)) for code, *sums in found}
 
 

@@ -50,7 +50,7 @@ def get_figures(database: Database, context: Context, query: GetFigures) -> view
     Forbidden.
     """
     scope, principal = _parse_scope(query.scope), context.principal
-    if scope is Scope.GRID and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
+    if scope in {Scope.GRID, Scope.UNIT} and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
         raise Forbidden
     with database.reading() as connection:
         now, calendar = cell_now(connection), read_calendar(connection)

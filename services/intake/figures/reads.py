@@ -10,9 +10,10 @@ import sqlalchemy as sa
 from sqlalchemy import Connection
 
 from chassis.data.sql import Condition, Expression, Query, equals_any, has_key, inline
+from chassis.principal import COMMUNITY_WORK
 from services.intake.figures import merged_ratings, models
 from services.intake.figures.formulas import ADDED, OVERDUE, Formula
-from services.intake.figures.groups import build_group
+from services.intake.figures.groups import build_group, get_unit
 from services.intake.figures.tally import COUNTERS, MISSED, NO_PLACE, Scope
 from services.intake.reference.regrouping import Regrouping
 
@@ -132,12 +133,35 @@ def load_counters(
     connection: Connection, scope: Scope, period: Period, places: Regrouping, *, now: datetime
 ) -> dict[str, dict[str, int]]:
     """Return the counters of each group, with its overdue cases and the ratings of its merged reports."""
-    counted = sum_counters(connection, scope, period, places)
-    for group, number in count_overdue(connection, scope, period, places, now).items():
-        counted.setdefault(group, {})[OVERDUE] = number
+    if scope is Scope.UNIT:
+        counted = _count_units(connection, period, places, now)
+    else:
+        counted = sum_counters(connection, scope, period, places)
+        for group, number in count_overdue(connection, scope, period, places, now).items():
+            counted.setdefault(group, {})[OVERDUE] = number
     for group, changes in merged_ratings.count_changes(connection, scope, places, *period).items():
         counted.setdefault(group, {}).update(changes)
     return counted
+
+
+def _count_units(
+    connection: Connection, period: Period, places: Regrouping, now: datetime
+) -> dict[str, dict[str, int]]:
+    """Return the counters of each unit, which has no stored sums, by the rules of `list_contributions`."""
+    names, keys = (
+        (*COUNTERS, OVERDUE),
+        (f.department, places.build_community(f.grid, f.community), f.missed_by),
+    )
+    sums = (sa.func.coalesce(sa.func.sum(add_counters((name,), now)), inline(0)) for name in names)
+    query = sa.select(*keys, sa.func.count(), *sums).where(IS_IN_PERIOD).group_by(*keys)
+    found = defaultdict[str, Counter[str]](Counter)
+    for lead, community, missed_by, cases, *amounts in connection.execute(query, period._asdict()):
+        counters = dict(zip(names, amounts, strict=True))
+        missed = {name: amount * cases for name, amount in MISSED.items()}
+        found[get_unit(lead, community)].update(counters | missed if lead in missed_by else counters)
+        for each in set(missed_by) - {lead}:
+            found[get_unit(each, community)].update(missed)
+    return {unit: dict(counts) for unit, counts in found.items()}
 
 
 def count_overdue(
@@ -172,8 +196,11 @@ def build_contribution(
         above, below = add_counters(formula.numerator, now), add_counters(formula.denominator, now)
     if OVERDUE in formula.denominator:
         missed = HAS_MISSED_LIMIT
-        if scope is Scope.DEPARTMENT:
+        if scope in {Scope.DEPARTMENT, Scope.UNIT}:
             missed = has_key(f.missed_by, sa.literal(group, sa.Text))
+            if scope is Scope.UNIT:
+                is_here = places.build_community(f.grid, f.community) == group
+                missed = sa.or_(missed, sa.and_(is_here, has_key(f.missed_by, inline(COMMUNITY_WORK))))
             is_member = sa.or_(is_member, missed)
         above = sa.case((missed, inline(MISSED["on_time"])), else_=above)
         below = sa.case((missed, inline(MISSED["fell_due"])), else_=below)

@@ -306,6 +306,7 @@ class Scope(StrEnum):
     GRID = "grid"  # 网格
     DEPARTMENT = "department"  # 部门
     CATEGORY = "category"  # 类别
+    UNIT = "unit"  # 承办单位: as DEPARTMENT, but each community stands for its own work
 
 
 WHOLE_DISTRICT = "*"

@@ -32,8 +32,8 @@ MARK = b"\x02"
 SOURCE = "intake"
 # The group of the cases that count for no place.
 CONFIDENTIAL = "confidential"
-# No grids: their figures would show where a private matter is.
-_SCOPES = sorted(set(Scope) - {Scope.GRID})
+# No grids or units: their figures would show where a private matter is.
+_SCOPES = sorted(set(Scope) - {Scope.GRID, Scope.UNIT})
 
 
 class NotReadyError(RuntimeError):

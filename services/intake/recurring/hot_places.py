@@ -1,6 +1,7 @@
 """热点地点: the estates and villages with the most cases of a period, counted at read time."""
 
 from collections.abc import Set as AbstractSet
+from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
@@ -48,19 +49,19 @@ def _select_cases() -> Query:
     reads = sa.bindparam("reads", type_=sa.Boolean)
     return (
         sa.select(c.case_id, c.reported_at, c.community, estates.c.code, estates.c.name, estates.c.town)
-        .add_columns(sa.and_(c.closed_at.is_(None), c.aside_at.is_(None)).label("is_open"))
+        .add_columns(c.category, sa.and_(c.closed_at.is_(None), c.aside_at.is_(None)).label("is_open"))
         .outerjoin_from(ELIGIBLE, estates, sa.and_(reads, estates.c.case_id == c.case_id))
         .where(~c.is_private, c.reported_at >= sa.bindparam("since"), c.reported_at < sa.bindparam("until"))
         .where(sa.or_(sa.bindparam("district", type_=sa.Boolean), equals_any(c.community, "communities")))
     )
 
 
-_CASES = _select_cases().subquery("counted")
+CASES = _select_cases().subquery("counted")
 
 
 def _select_places() -> Query:
     """Select the counts of all estates and villages in one pass, the highest first."""
-    c, count = _CASES.c, sa.func.count()
+    c, count = CASES.c, sa.func.count()
     counts = (
         sa.select(c.community, c.code, c.name, c.town, count.label("cases"))
         .add_columns(count.filter(c.is_open).label("open"))
@@ -84,9 +85,9 @@ def _select_places() -> Query:
 
 _PLACES = _select_places()
 _OF_PLACE = (
-    sa.select(_CASES.c.case_id)
-    .where(sa.bindparam("place", type_=sa.Text).in_((_CASES.c.code, _CASES.c.community)))
-    .order_by(_CASES.c.reported_at.desc(), _CASES.c.case_id)
+    sa.select(CASES.c.case_id)
+    .where(sa.bindparam("place", type_=sa.Text).in_((CASES.c.code, CASES.c.community)))
+    .order_by(CASES.c.reported_at.desc(), CASES.c.case_id)
     .limit(sa.bindparam("limit", type_=sa.BigInteger))
     .offset(sa.bindparam("offset", type_=sa.BigInteger))
 )
@@ -94,11 +95,15 @@ _OF_PLACE = (
 
 def list_places(connection: Connection, principal: Principal, query: ListHotPlaces) -> HotPlaces:
     """Return the estates and the villages with the most cases. A case counts for one of each at most."""
-    rows = execute_unprepared(connection, _PLACES, _load_params(connection, principal, query))
-    found = [HotPlace(**row._asdict()) for row in rows]
+    return count_places(connection, _load_params(connection, principal, query), limit=query.limit)
+
+
+def count_places(connection: Connection, params: dict[str, object], *, limit: int) -> HotPlaces:
+    """Return the first estates and villages, given the parameters of `CASES`."""
+    found = [HotPlace(**row._asdict()) for row in execute_unprepared(connection, _PLACES, params)]
     return HotPlaces(
-        estates=tuple(each for each in found if each.name)[: query.limit],
-        villages=tuple(each for each in found if not each.name)[: query.limit],
+        estates=tuple(each for each in found if each.name)[:limit],
+        villages=tuple(each for each in found if not each.name)[:limit],
     )
 
 
@@ -107,6 +112,13 @@ def list_case_ids(connection: Connection, principal: Principal, query: ListHotPl
     page = {"place": query.place, "limit": query.limit + 1, "offset": query.offset}
     params = _load_params(connection, principal, query) | page
     return list(execute_unprepared(connection, _OF_PLACE, params).scalars())
+
+
+def load_district_params(connection: Connection, since: date, until: date) -> dict[str, object]:
+    """Return the parameters of `CASES` for the whole district, without what only the centre may read."""
+    days = {"since": get_day_start(since), "until": get_day_start(until)}
+    everywhere = {"district": True, "communities": [], "reads": True}
+    return {**load_eligibility_params(connection, is_centre=False), **everywhere, **days}
 
 
 def _load_params(

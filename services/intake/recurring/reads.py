@@ -34,7 +34,7 @@ _READS = sa.bindparam("reads", type_=sa.Boolean)
 _DISMISSED, _REFERRED = inline("dismissed"), inline("referred")
 
 
-def _select_members() -> sa.Subquery:
+def select_members() -> sa.Subquery:
     """Select one row for each stored case of each problem that has at least `shortest` of them."""
     p = problems.c
     case_id = sa.cast(sa.func.jsonb_array_elements_text(p.case_ids), sa.Uuid)
@@ -48,7 +48,7 @@ def _select_members() -> sa.Subquery:
 
 def _select_counted() -> sa.Subquery:
     """Select each problem with the counts of those of its cases that the caller may see."""
-    members = _select_members()
+    members = select_members()
     member = members.c
     # The lateral join looks each case up by its key. PostgreSQL cannot tell how few members there are, and
     # would otherwise read all cases twice.

@@ -28,6 +28,7 @@ from services.intake.case.model.tables import cases, waits, words
 from services.intake.case.model.validation import clean_text
 from services.intake.case.queries import workload
 from services.intake.figures import models as figures
+from services.intake.figures.groups import get_own_unit
 from services.intake.figures.queries import build_figure_condition
 from services.intake.hotline.tickets import tickets
 from services.intake.reference.regrouping import load_regrouping
@@ -77,7 +78,9 @@ def build_selection(
     """Return the SQL for the cases of a view that the caller may see. Raises: Forbidden, Invalid."""
     community = query.group if query.scope == "community" and not query.work else None
     is_own_area = query.scope in {"street", "community"} and query.group in principal.area and not query.work
-    if (query.figure or query.work) and not (is_own_area or get_visibility(principal).covers(community)):
+    is_own_unit = query.scope == "unit" and query.group == (get_own_unit(principal) or "") and not query.work
+    is_own = is_own_area or is_own_unit
+    if (query.figure or query.work) and not (is_own or get_visibility(principal).covers(community)):
         raise Forbidden
     listing = expand_group(connection, _build_listing(principal, query))
     tables: sa.FromClause = cases

@@ -1,0 +1,1 @@
+"""The facts of a period for the bulletin 通报, with the assessment 考核 of units and frozen months."""

@@ -1,0 +1,45 @@
+"""The period of a bulletin, and those that it is compared with. Pure."""
+
+from datetime import date, timedelta
+
+from chassis.local_time import add_months
+from chassis.refusal import Invalid
+from services.intake.figures.reads import Period
+
+MAX_DAYS = 366
+_WEEK = timedelta(weeks=1)
+_YEARS = range(2000, 3000)
+
+
+def parse_period(since: date, until: date) -> Period:
+    """Return a period of one day to a year. Raises: Invalid."""
+    if not 0 < (until - since).days <= MAX_DAYS or since.year not in _YEARS:
+        raise Invalid(f"the period must end after it begins, within {MAX_DAYS} days", field="until")
+    return Period(since, until)
+
+
+def count_months(period: Period) -> int:
+    """Return how many calendar months a period consists of; 0 if it begins or ends within one."""
+    since, until = period
+    return 12 * (until.year - since.year) + until.month - since.month if since.day == until.day == 1 else 0
+
+
+def find_compared(period: Period, *, today: date) -> tuple[Period, Period]:
+    """Return the period before, and the same one a year earlier.
+
+    A week goes back by 52 weeks, so that the weekdays line up. While a period lasts, the two others are cut
+    to the days that it has had.
+    """
+    since, until = period
+    length, months = until - since, count_months(period)
+    before = Period(add_months(since, -months) if months else since - length, since)
+    first = since - 52 * _WEEK if length == _WEEK else add_months(since, -12)
+    last_year = Period(first, add_months(first, months) if months else first + length)
+    if period.last <= today:
+        return before, last_year
+    passed = timedelta(days=max(0, (today - since).days + 1))
+    return _cut(before, passed), _cut(last_year, passed)
+
+
+def _cut(period: Period, length: timedelta) -> Period:
+    return Period(period.since, min(period.until, period.since + length))
