@@ -51,6 +51,27 @@ FROM_FIELDS: tuple[tuple[str, Text], ...] = (
     ("payload_too_large", Text("at most {megabytes} MB", "最大{megabytes} MB")),
     ("payload_too_large", Text("at most {megapixels} million pixels", "照片最多{megapixels}00万像素")),
     ("unfit_reference", Text("check {item}", "请核对{item}")),
+    (
+        "unfit_template",
+        Text(
+            "a mark is incomplete or lacks its end, at or before “{paragraph}”; check the braces",
+            "“{paragraph}”这一段或它前面有标记没写完整，请检查花括号是否成对、结束标记是否还在",
+        ),
+    ),
+    (
+        "unfit_template",
+        Text(
+            "there is no field “{unknown_field}”; the manual lists the fields",
+            "没有“{unknown_field}”这个字段，请对照手册中的字段表修改",
+        ),
+    ),
+    (
+        "unfit_template",
+        Text(
+            "a mark or the chart cannot be filled ({error}); undo your last change to them",
+            "有一处标记或图表无法填写（{error}），请撤销最近对它们的改动",
+        ),
+    ),
     ("unfit_plan", Text("{item}: {why}", "请检查{item}：{why}")),
     ("unreadable_rule", Text("rule “{rule}”, line {line}: {why}", "规则“{rule}”第{line}行：{why}")),
     ("illegal_transition", Text("possible now: {possible}", "现在可以办理：{possible}")),

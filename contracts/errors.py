@@ -221,6 +221,11 @@ CODES: dict[str, Problem] = {
     "unknown_department": Problem(
         422, "There is no such department; choose another", "没有这个部门，请重新选择"
     ),
+    "unfit_template": Problem(
+        422,
+        "The bulletin's template cannot be used; an operator can replace it",
+        "通报模板无法使用，请运维人员修改后上传",
+    ),
     "unfit_reference": Problem(
         422,
         "This does not fit the district's other data; please check the item named",

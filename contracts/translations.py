@@ -1049,6 +1049,22 @@ SENTENCES = {
     "you or your office gave this task; leave the ruling to an inspector": (
         "这件事由您或本单位委托，请交督查员裁定"
     ),
+    "this is no .docx file; save it as a Word document (.docx) without a password": (
+        "这不是 docx 文件，请另存为 docx 格式的 Word 文档，不要加密码"
+    ),
+    "a template has at most 2 MB, and 20 MB unpacked; use smaller pictures and embed no fonts": (
+        "模板不能超过2 MB，解压后不能超过20 MB；请压缩图片，不要嵌入字体"
+    ),
+    "it has macros, embedded objects or links to files elsewhere; remove them": (
+        "文件中有宏、嵌入对象或指向外部文件的链接，请删除"
+    ),
+    "it has no fields, like a finished bulletin; download the template and edit that": (
+        "文件中没有任何字段，可能是一份写好的通报；请下载模板，在模板上修改"
+    ),
+    "filling it takes too long or too much memory; check its loops": (
+        "填写时用时过长或占用内存过多，请检查模板中的循环"
+    ),
+    "the bulletin was not written in time; try again": ("通报未能及时生成，请重试"),
     "your account has no grid": "您的账号没有对应的辖区或部门，请联系运维人员",
     "your community is not invited; ask the district centre to invite it": (
         "本次会议没有邀请您的社区，如需参加请联系区指导中心"

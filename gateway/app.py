@@ -37,6 +37,7 @@ from gateway.auth.reorganised import Reorganisations
 from gateway.auth.repository import SqlFilters, SqlSessions
 from gateway.auth.sessions import SessionRepository, Sessions
 from gateway.auth.sign_ins import SignIns, SqlSignIns
+from gateway.bulletin.templates import SqlTemplates, Templates
 from gateway.caches.cached import Cached
 from gateway.caches.crowded import CrowdCache
 from gateway.caches.finished import PageCache
@@ -131,6 +132,7 @@ def install_services(
     pending_commands: PendingCommands | None = None,
     erasure_signal: ErasureSignal | None = None,
     restores: Restores | None = None,
+    templates: Templates | None = None,
     names: Cached[Mapping[str, Name]] | None = None,
     clock: SystemClock | None = None,
     register: ResidentRegister | None = None,
@@ -203,6 +205,7 @@ def install_services(
             pending_commands=pending_commands or SqlPendingCommands(database, settings.pending_keys),
             erasure_signal=erasure_signal or SqlErasureSignal(database),
             restores=restores or SqlRestores(database),
+            templates=templates or SqlTemplates(database),
             allowances=Allowances(database, key, at_once=max(1, settings.threads // 4)),
             health=Health({"database": lambda: _is_reachable(database), "broker": rpc.connected}),
             thread_pool=ThreadPool(_POOL_THREADS),

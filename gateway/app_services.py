@@ -19,6 +19,7 @@ from gateway.auth.desk_rules import DeskRules
 from gateway.auth.lookup_codes import CaseCodes
 from gateway.auth.sessions import Caller, Sessions
 from gateway.auth.sign_ins import SignIns
+from gateway.bulletin.templates import Templates
 from gateway.caches.cached import Cached
 from gateway.caches.crowded import CrowdCache
 from gateway.caches.finished import PageCache
@@ -102,6 +103,7 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     holds: Holds
     pending_commands: PendingCommands
     restores: Restores
+    templates: Templates
     allowances: Allowances
     health: Health
     thread_pool: ThreadPool

@@ -161,3 +161,13 @@ restores = sa.Table(
     sa.Column("restored_at", _TIME, primary_key=True),
     sa.Column("known_until", _TIME),
 )
+
+bulletin_templates = sa.Table(
+    "bulletin_templates",
+    metadata,
+    sa.Column("template_id", sa.BigInteger, primary_key=True),
+    sa.Column("chosen_at", _TIME, nullable=False),
+    sa.Column("account_id", sa.Text, nullable=False),
+    # NULL is a return to the built-in template.
+    sa.Column("content", BYTEA),
+)

@@ -41,6 +41,7 @@ from gateway.routes.incidents import answers, joining, overview, running
 from gateway.routes.intake import (
     assessment,
     bulk,
+    bulletin_files,
     calls,
     cases,
     confidentiality,
@@ -167,6 +168,7 @@ ALL = (
     figures.routes,
     review.routes,
     assessment.routes,
+    bulletin_files.routes,
     recurring.routes,
     canvasses.routes,
     updates.routes,

@@ -31,6 +31,7 @@ _LIMITS = {
     "outlines.load_outlines": IMPORT_MAX_BYTES,
     "outlines.preview_outlines": IMPORT_MAX_BYTES,
     "reference changes.start_reference_job": IMPORT_MAX_BYTES,
+    "bulletin files.replace_bulletin_template": IMPORT_MAX_BYTES,
     "imports.start_import": LONG_IMPORT_MAX_BYTES,
     "tickets.import_city_tickets": IMPORT_MAX_BYTES,
     "tickets.city_ticket_results": IMPORT_MAX_BYTES,

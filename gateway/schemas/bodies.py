@@ -364,6 +364,10 @@ class EmblemForm(Strict):
     """The district's emblem, and nothing else."""
 
 
+class TemplateForm(Strict):
+    """The bulletin's template, and nothing else."""
+
+
 class ReferenceJobForm(ReferenceForm):
     """The options for a file of reference data that is checked or loaded in the background."""
 

@@ -6,6 +6,7 @@ import html
 import io
 import json
 import re
+import zipfile
 from collections import defaultdict
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -208,6 +209,9 @@ class Search:
         return any(each in text for name in ("case_id", "media_id") for each in self._scene.ids[name])
 
     def _inspect_text(self, content: bytes, where: str) -> str:
+        if content.startswith(b"PK\x03\x04"):
+            with zipfile.ZipFile(io.BytesIO(content)) as package:
+                return "".join(self._inspect_text(package.read(name), where) for name in package.namelist())
         text = html.unescape(content.decode(errors="replace"))
         for planted, words in self.words.items():
             if any(

@@ -18,6 +18,7 @@ from contracts.registry.views.sessions import SessionEnd
 from contracts.rpc import Command, Query
 from gateway.auth.sessions import EndedSession, Session
 from gateway.auth.sign_ins import SignInFilter, SignInPage, SignInRecord
+from gateway.bulletin.templates import Template
 from gateway.filters import MAX_FILTERS, SavedFilter
 from gateway.holds import Hold
 from gateway.media.capture import Capture
@@ -319,6 +320,20 @@ class NoRestores:
 
     def recent(self) -> RecentRestores:
         return RecentRestores(items=())
+
+
+class MemoryTemplates:
+    """The bulletin's templates in a list."""
+
+    def __init__(self) -> None:
+        self.chosen = [Template()]
+
+    def find(self, at: datetime | None = None) -> Template:
+        return [each for each in self.chosen if not (at and each.chosen_at and each.chosen_at > at)][-1]
+
+    def add(self, content: bytes | None, *, account_id: str, at: datetime) -> None:
+        assert account_id
+        self.chosen.append(Template(chosen_at=at, content=content))
 
 
 class MemoryFilters:

@@ -11,6 +11,7 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import { toOptions } from '../../ui/options'
 import SearchField from '../../ui/SearchField.vue'
 import { nameOf, words } from '../../words/words'
+import { t as templateWords } from '../bulletinTemplate/words'
 import { t as districtWords } from '../district/words'
 import { t as outlineWords } from '../outlines/words'
 import Panes from '../Panes.vue'
@@ -33,6 +34,7 @@ const CATALOGUE = 'catalogue'
 const REPLIES = 'replies'
 const PUBLIC = 'public'
 const DISTRICT = 'district'
+const BULLETIN = 'bulletin'
 const DEPARTMENTS = 'departments'
 const OFFERS = 'offers'
 const NEW = 'new'
@@ -44,11 +46,13 @@ const OTHER_PAGES = {
   [CATALOGUE]: () => t.catalogue,
   [REPLIES]: () => t.replies,
   [PUBLIC]: () => nearbyWords.categories,
+  [BULLETIN]: () => templateWords.title,
 }
 type Chip = Kind | 'time' | typeof OTHERS
 const FileImport = defineAsyncComponent(() => import('./FileImport.vue'))
 const OutlineFile = defineAsyncComponent(() => import('../outlines/OutlineFile.vue'))
 const DistrictForm = defineAsyncComponent(() => import('../district/DistrictForm.vue'))
+const BulletinTemplate = defineAsyncComponent(() => import('../bulletinTemplate/BulletinTemplate.vue'))
 const Catalogue = defineAsyncComponent(() => import('../catalogue/Catalogue.vue'))
 const ReadyTexts = defineAsyncComponent(() => import('./ReadyTexts.vue'))
 const Offers = defineAsyncComponent(() => import('./Offers.vue'))
@@ -70,7 +74,7 @@ const item = computed(() => (kind.value === OTHERS ? undefined : findItem(kind.v
 const year = computed(() => yearCalendars.value.find(each => `time/${each.year}` === chosen.value))
 const isValidSelection = computed(
   () =>
-    [HOURS, FILE, OUTLINES, CATALOGUE, REPLIES, PUBLIC, DISTRICT, DEPARTMENTS, OFFERS].includes(chosen.value) ||
+    [HOURS, FILE, DEPARTMENTS, OFFERS, ...Object.keys(OTHER_PAGES)].includes(chosen.value) ||
     code.value === NEW ||
     !!item.value ||
     !!year.value,
@@ -187,6 +191,7 @@ watch(chosen, key => (kind.value = parseKind(key) ?? kind.value))
     <PageLayout v-else-if="chosen === OUTLINES" :heading="outlineWords.title" narrow>
       <OutlineFile />
     </PageLayout>
+    <BulletinTemplate v-else-if="chosen === BULLETIN" />
     <Offers v-else-if="chosen === OFFERS" />
     <Catalogue v-else-if="chosen === CATALOGUE" />
     <ReadyTexts v-else-if="chosen === REPLIES" />
