@@ -21,9 +21,9 @@ const ticked = computed({
 
 <template>
   <ErrorMessage :error="error" />
-  <ChoiceField v-model="ticked" :label="t.exportedColumns" :options="options" />
   <div class="wrap">
-    <button type="button" class="button" @click="chosen = undefined">{{ t.allColumns }}</button>
-    <button type="button" class="button" @click="chosen = []">{{ t.noColumns }}</button>
+    <button type="button" class="button plain" @click="chosen = undefined">{{ t.allColumns }}</button>
+    <button type="button" class="button plain" @click="chosen = []">{{ t.noColumns }}</button>
   </div>
+  <ChoiceField v-model="ticked" :label="t.exportedColumns" :options="options" />
 </template>
