@@ -240,7 +240,7 @@ def add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
     for party in order.parties:
         result_id = order.result_id if party.department == order.lead else party.result_id
         found = uow.store(Results).get(result_id) if result_id else None
-        authors = (found.handed_in_by if found else None, party.draft.by if party.draft else None)
+        authors = (found.handed_in_by if found else None, *(party.draft.authors if party.draft else ()))
         others = {party.assignee, *authors} - {own, None}
         workers |= others
         if others and (party.department == COMMUNITY_WORK or party.passing):

@@ -24,6 +24,7 @@ class Draft(msgspec.Struct, frozen=True, kw_only=True):
     """A result that has not left its unit. It waits for review, unless it was sent back with a `reason`.
 
     `community` is set if the author works for the community that the order was passed down to.
+    `earlier_by` has the authors of the drafts that it has replaced.
     """
 
     result_id: UUID
@@ -31,6 +32,12 @@ class Draft(msgspec.Struct, frozen=True, kw_only=True):
     by: UUID | None
     community: str | None = None
     reason: str | None = None
+    earlier_by: tuple[UUID, ...] = ()
+
+    @property
+    def authors(self) -> tuple[UUID, ...]:
+        """Everybody who has written this draft or an earlier one."""
+        return tuple(sorted(filter(None, {self.by, *self.earlier_by})))
 
 
 class Party(msgspec.Struct, frozen=True, kw_only=True):

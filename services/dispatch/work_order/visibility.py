@@ -238,7 +238,11 @@ def _build_passing_view(passing: Passing, found: OrderDetails) -> PassingView:
 def _build_draft_view(draft: Draft, found: OrderDetails) -> DraftView:
     result = found.papers.parts[draft.result_id]
     return DraftView(
-        **msgspec.structs.asdict(draft),
+        result_id=draft.result_id,
+        at=draft.at,
+        by=draft.by,
+        community=draft.community,
+        reason=draft.reason,
         text=result.text,
         evidence=result.evidence,
         contact_channel=result.contact.channel,

@@ -101,7 +101,11 @@ def submit(
     )
     if result is None or not is_open_to(order, by.department):
         raise PartNotOpen(department=by.department)
-    draft = Draft(result_id=result.id, at=now, by=result.handed_in_by, community=community)
+    party = order.party(by.department)
+    earlier = party.draft.authors if party and party.draft else ()
+    draft = Draft(
+        result_id=result.id, at=now, by=result.handed_in_by, community=community, earlier_by=earlier
+    )
     drafted = apply_row(order, row, parties=order.change_party(by.department, draft=draft))
     return StepOutcome(
         drafted,

@@ -155,6 +155,18 @@ def test_a_villages_answer_is_hidden_until_the_street_approves_it(database: Data
     assert "clerk" in completed["worker_roles"]
 
 
+def test_whoever_wrote_a_draft_that_a_colleague_rewrote_has_worked_on_the_order(database: Database) -> None:
+    open_street(database)
+    pass_to(database, "c02")
+    colleague = somebody("colleague", "clerk", community="c02")
+    first = answer(database, VILLAGE)
+    assert do(database, drafts.SendDraftBack, STREET, result_id=first, reason="请写清数量") is None
+    assert (
+        do(database, drafts.ApproveDraft, STREET, result_id=answer(database, colleague, evidence=())) is None
+    )
+    assert set(data_of(sent(database)[-1])["workers"]) == {VILLAGE.subject, colleague.subject, STREET.subject}
+
+
 @pytest.mark.parametrize("heir", ["c03", None])
 def test_a_village_loses_an_order_that_is_taken_back_or_passed_on(
     database: Database, heir: str | None
