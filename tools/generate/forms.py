@@ -111,7 +111,7 @@ _ORDER = (
     *("evidence", "point"),
 )
 # Any channel is accepted; these are offered.
-_USUAL_VALUES = {"contact.channel": ["phone", "door", "app", NO_ANSWER]}
+_USUAL_VALUES = {"contact.channel": ["phone", "door", "app", "hotline", NO_ANSWER]}
 _FORMATS = {"date": "day", "date-time": "moment"}
 _MAX_LINE_CHARS = 500
 

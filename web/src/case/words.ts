@@ -221,7 +221,10 @@ const zh = {
     self: '已当场解决。',
   } as Record<string, string>,
   dangerSpoken: '可能有生命危险，请马上打电话：火警119，急救120，报警110',
-  contactChannels: { phone: '电话', door: '上门', app: '消息', no_answer: '电话未接通' } as Record<string, string>,
+  contactChannels: { phone: '电话', door: '上门', app: '消息', hotline: '热线转告', no_answer: '电话未接通' } as Record<
+    string,
+    string
+  >,
   useUnsent: (text: string): string => `用上次没发出去的话：“${text}”`,
   useAdded: (text: string): string => `用我补充过的话：“${text}”`,
   sameAsBefore: '有照片与此前的完全相同',
@@ -608,7 +611,13 @@ const en: typeof zh = {
     self: 'Settled on the spot.',
   },
   dangerSpoken: 'A life may be in danger. Call now: 119 for fire, 120 for an ambulance, 110 for the police',
-  contactChannels: { phone: 'By phone', door: 'In person', app: 'By message', no_answer: 'Rang, no answer' },
+  contactChannels: {
+    phone: 'By phone',
+    door: 'In person',
+    app: 'By message',
+    hotline: 'Through the hotline',
+    no_answer: 'Rang, no answer',
+  },
   useUnsent: text => `Use what I never sent: “${text}”`,
   useAdded: text => `Use what I added: “${text}”`,
   sameAsBefore: 'repeats an earlier photo',

@@ -20,7 +20,7 @@ const zh = {
       hotline_12345: '12345热线',
       legal_aid: '法律援助',
     },
-    contact: { phone: '电话', door: '上门', app: '消息', no_answer: '电话未接通' },
+    contact: { phone: '电话', door: '上门', app: '消息', hotline: '热线转告', no_answer: '电话未接通' },
     reason: {
       in_court: '已进入诉讼',
       in_arbitration: '已进入仲裁',
@@ -62,7 +62,13 @@ const en: typeof zh = {
       hotline_12345: 'Hotline 12345',
       legal_aid: 'Legal aid',
     },
-    contact: { phone: 'By phone', door: 'In person', app: 'By message', no_answer: 'Rang, no answer' },
+    contact: {
+      phone: 'By phone',
+      door: 'In person',
+      app: 'By message',
+      hotline: 'Through the hotline',
+      no_answer: 'Rang, no answer',
+    },
     reason: {
       in_court: 'Already in court',
       in_arbitration: 'Already in arbitration',
