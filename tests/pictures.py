@@ -59,7 +59,7 @@ PICTURES = {
     "cases": Picture("dispatcher", "/desk/cases", DESK),
     "orders": Picture("officer-cgj", "/desk", DESK),
     "cockpit": Picture("inspector", "/cockpit", DESK),
-    "review": Picture("inspector", "/cockpit/review", DESK, choosing("上一周|Previous week")),
+    "review": Picture("inspector", "/cockpit/review", DESK),
     "setup": Picture("operator", "/desk/setup", DESK),
     "operations": Picture("operator", "/desk/operations", DESK),
 }

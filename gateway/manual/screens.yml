@@ -97,7 +97,8 @@
 /cockpit: head#seeing-how-things-stand
 /cockpit/wall: head#seeing-how-things-stand
 /cockpit/tables: head#seeing-how-things-stand
-/cockpit/review: head#preparing-the-monday-meeting
+/cockpit/review: head#writing-the-bulletin
+/desk/results: department#see-your-units-figures
 /cockpit/recurring: head#taking-up-a-recurring-problem
 /desk/setup: operator#going-live
 /accounts: operator#inviting-a-colleague

@@ -4,7 +4,6 @@ import csv
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import date, timedelta
 from io import BytesIO
 from pathlib import Path
 
@@ -37,11 +36,6 @@ def open_desk(browser: Browser, base: str, login: str, path: str) -> Iterator[Pa
         page = window.open(path)
         sidebar(page).wait_for()
         yield page
-
-
-def weekly_report_of(day: date) -> str:
-    """Return the path of the report that covers a day. On Mondays, the desk opens with the week before."""
-    return f"/cockpit/review#unit=week&since={day}&until={day + timedelta(days=1)}"
 
 
 def sidebar(page: Page) -> Locator:

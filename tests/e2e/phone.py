@@ -21,6 +21,15 @@ from tests.e2e.district import PASSWORD, Person, eventually, new_session
 SIZE = {"width": 360, "height": 780}
 PLACE = {"longitude": 113.57, "latitude": 37.87}
 WAIT_MS = 60_000
+# The mark that the gateway of a demo cell puts on the page.
+AS_DEMO = "document.addEventListener('readystatechange', () => (document.documentElement.dataset.demo = ''))"
+# Counts what the visitor does, across page loads. The tour's own events are not trusted.
+COUNT_ACTIONS = """;
+for (const name of ['pointerdown', 'keydown'])
+  addEventListener(name, ({ isTrusted }) => {
+    if (isTrusted) sessionStorage.actions = Number(sessionStorage.actions ?? 0) + 1
+  }, true)
+"""
 # The client tells a phone from a computer, whose desk locks, by the browser's name.
 _ANDROID = "Mozilla/5.0 (Linux; Android 13) Chrome/116.0.0.0 Mobile Safari/537.36"
 _OPTIONS: dict[str, Any] = {

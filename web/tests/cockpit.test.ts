@@ -12,6 +12,7 @@ import Results from '../src/desk/cockpit/Results.vue'
 import Steps from '../src/desk/cockpit/Steps.vue'
 import WallConcerns from '../src/desk/cockpit/WallConcerns.vue'
 import { account } from '../src/session/session'
+import { bulletin, volume } from './bulletins'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { lateTodo, todo } from './todos'
@@ -62,7 +63,7 @@ function show(
     const answers: Record<string, object> = {
       '/figures': { ...days, groups: [{ group: searchParams.get('scope') === 'district' ? '*' : 'c0', figures }] },
       '/figures/workload': { ...days, communities: [{ reported: 30, closed: isShown ? state.closed : 10 }] },
-      '/figures/review': { ...days, groups: [{ scope: 'category', group: 'heat', reported: isShown ? 58 : 31 }] },
+      '/figures/bulletin': bulletin({ ...days, categories: [volume('heat', 58, 31)] }),
       '/recurring-problems': { items: [PROBLEM] },
       '/reference/outlines': { features },
       '/desks/todos': { items: todos },

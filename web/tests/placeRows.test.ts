@@ -1,12 +1,11 @@
 import { beforeEach, expect, onTestFinished, test } from 'vitest'
 import type { Component } from 'vue'
-import type { PeriodReview } from '../src/api/types'
 import Places from '../src/desk/cockpit/map/Places.vue'
 import PlaceTable from '../src/desk/cockpit/tables/PlaceTable.vue'
-import { notableChanges } from '../src/desk/report/changes'
-import Report from '../src/desk/report/Report.vue'
+import { describeGrowth } from '../src/desk/cockpit/concerns'
 import { readNames } from '../src/district/names'
 import { account } from '../src/session/session'
+import { bulletin, volume } from './bulletins'
 import { mount } from './pages'
 import { fakeServer, json } from './server'
 import { waitFor } from './waiting'
@@ -28,7 +27,6 @@ beforeEach(async () => {
     const answers: Record<string, object> = {
       '/reference/places': { items: PLACES.filter(({ tier }) => tier === searchParams.get('tier')) },
       '/reference/outlines': { features: [] },
-      '/figures/workload': { ...days, at: new Date().toISOString(), communities, departments: [] },
     }
     return json(answers[pathname] ?? { ...days, items: [], groups: [] })
   })
@@ -57,23 +55,7 @@ test('a table of grids names the wider places, and each opens its cases', () => 
   expect(page.querySelector('a')!.getAttribute('href')).toContain('grid=unknown')
 })
 
-test('the report adds up by street, with a directly governed community beside the streets', async () => {
-  const page = show(Report)
-  const table = () => [...page.querySelectorAll('table')].find(each => each.textContent!.includes('各街道'))!
-  await waitFor(() =>
-    expect(textsOf(table(), 'tbody th')).toEqual(['青石镇', '东关社区', '地点不明', '全区', '全区合计']),
-  )
-  const links = [...table().querySelectorAll('tbody td:nth-child(2) a')]
-  expect(links.map(each => [each.textContent, /(street|community)=\w+/.exec(each.getAttribute('href')!)![0]])).toEqual([
-    ['12', 'street=s'],
-    ['1', 'community=w'],
-    ['40', 'community=unknown'],
-    ['20', 'community=d'],
-  ])
-})
-
 test('only a community is named as a place that has grown', () => {
-  const review = (reported: number) =>
-    ({ groups: Object.keys(OPEN).map(group => ({ scope: 'community', group, reported })) }) as PeriodReview
-  expect(notableChanges(review(50), review(5)).map(({ now }) => now.group)).toEqual(['v', 'w'])
+  const grown = describeGrowth(bulletin({ communities: Object.keys(OPEN).map(code => volume(code, 50, 5)) }))
+  expect(grown.map(({ lead }) => lead)).toEqual(['河西村', '东关社区'])
 })

@@ -2,12 +2,10 @@
 import { expect, test } from 'vitest'
 import OutcomeSheet from '../src/case/mediation/OutcomeSheet.vue'
 import OrderSlip from '../src/desk/orders/OrderSlip.vue'
-import Report from '../src/desk/report/Report.vue'
 import Receipt from '../src/desk/window/Receipt.vue'
 import { within } from './controls'
 import { openAs } from './pages'
 import { AT, caseView } from './panes'
-import { json, type Received } from './server'
 
 const SECRET = '欧阳骁骅骐'
 const DISTRICT = { name_zh: '矿区', phones: [] }
@@ -55,21 +53,4 @@ test('no reporter is asked to sign the order slip, which has staff’s notes', a
   const signed = await within(document.body).find('.paper .signed')
   expect(signed.textContent).toContain('经办人签字')
   expect(signed.textContent).not.toContain('上报人')
-})
-
-test('the report for the head of the district gives an overdue private matter by its number', async () => {
-  const order = { order_id: 'o', community: 'c02', department: 'XFJ', due_at: AT, category: '0703' }
-  const items = [
-    { ...order, case_id: 'a', number: 'N-1', excerpt: '路灯不亮', is_private: false },
-    { ...order, case_id: 'b', number: 'N-2', excerpt: SECRET, is_private: true },
-  ]
-  const period = ({ path }: Received) => {
-    const { since, until } = Object.fromEntries(new URLSearchParams(path.split('?')[1]))
-    return json({ since, until, at: AT, groups: [], communities: [], departments: [] })
-  }
-  const answers = { '/figures/workload': period, '/figures/review': period, '/orders': { items } }
-  const { page, says } = openAs('dispatcher', Report, {}, answers)
-  await says('N-2')
-  expect(page.textContent).toContain('路灯不亮')
-  expect(page.textContent).not.toContain(SECRET)
 })

@@ -236,5 +236,5 @@ PATHS = {
     "team": "/volunteers",
     "announcement": "/messages",
     "watch": "/watches",
-    "week": "/cockpit/review",
+    "week": "/cockpit/review#unit=week",
 }

@@ -8,22 +8,13 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.e2e.conftest import District
 from tests.e2e.district import eventually
-from tests.e2e.phone import WAIT_MS, handset, has_no_barriers
+from tests.e2e.phone import AS_DEMO, COUNT_ACTIONS, WAIT_MS, handset, has_no_barriers
 
 pytestmark = pytest.mark.extended
 
 PHONE, DESK = {"width": 390, "height": 844}, {"width": 1440, "height": 900}
 MAX_ACTIONS = 15
 PRESSES = ("上报", "分类", "处置", "处置", "核查", "核查", "结案", "结案", "结案", "归档")
-# The mark that the gateway of a demo cell puts on the page.
-AS_DEMO = "document.addEventListener('readystatechange', () => (document.documentElement.dataset.demo = ''))"
-# Counts what the visitor does, across page loads. The tour's own events are not trusted.
-COUNT_ACTIONS = """;
-for (const name of ['pointerdown', 'keydown'])
-  addEventListener(name, ({ isTrusted }) => {
-    if (isTrusted) sessionStorage.actions = Number(sessionStorage.actions ?? 0) + 1
-  }, true)
-"""
 IS_UNCOVERED = """control => {
   const { left, top, bottom, width } = control.getBoundingClientRect()
   return [top + 2, bottom - 2].every(y => control.contains(document.elementFromPoint(left + width / 2, y)))

@@ -1,18 +1,19 @@
-"""The district's head watches the cockpit 驾驶舱, prints the meeting's sheets, and audits a case."""
+"""The district's head watches the cockpit 驾驶舱, downloads the bulletin 通报, and audits a case."""
 
 import hashlib
 import re
+from datetime import timedelta
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.e2e.committee import printed
 from tests.e2e.conftest import District, SitDown
-from tests.e2e.desk import LARGE, check, exported_rows, weekly_report_of
+from tests.e2e.desk import LARGE, check
 from tests.e2e.district import WORKER, eventually
-from tests.e2e.phone import WAIT_MS, resize
+from tests.e2e.phone import AS_DEMO, COUNT_ACTIONS, WAIT_MS, handset, resize
 from tests.e2e.walking import RESIDENT, Trail
 
 pytestmark = pytest.mark.extended
@@ -75,29 +76,40 @@ def look_at_the_wall(page: Page) -> None:
     assert page.evaluate(SMALLEST_TEXT_PX) >= 28
 
 
-def print_the_sheets(page: Page, lead: str, folder: Path) -> None:
-    page.get_by_text(re.compile(r"全区有效诉求\d+件")).wait_for()
-    page.get_by_label("比较哪项指标").select_option("overall_satisfaction")
-    page.locator(".tables a[href*='figure=overall_satisfaction']").first.wait_for()
-    with page.expect_download() as download:
-        page.get_by_role("button", name="导出 Excel").click()
-    assert re.fullmatch(r"\d+/\d+", exported_rows(download.value)[0]["满意率（件数）"])
-    page.get_by_label("部门", exact=True).select_option(lead)
-    sheet = printed(page, "打印部门", folder / "sheet.pdf")
-    assert re.search(r"满意率\s+[\d.]+%（\d+/\d+）", sheet)
-    assert all(each in sheet for each in ("按期办结率", "重办率", "退回率", "不对个人排名"))
-    meeting = printed(page, re.compile("^打印$"), folder / "meeting.pdf")  # type: ignore[arg-type]
-    assert "主要变化" in meeting
-    assert "不对个人排名" not in meeting
+def open_a_units_cases(page: Page, case: dict[str, Any]) -> None:
+    led = page.locator(f".units a[href*='figure=reported'][href$='group={case['lead']}']")
+    led.wait_for()
+    check(page)
+    led.click()
+    page.locator(f".results a[href*='{case['case_id']}']").first.wait_for()
 
 
-def test_the_head_sees_a_case_close_prints_the_figures_and_reads_its_dossier_offline(
+def test_the_demos_head_downloads_last_months_bulletin_within_three_actions(
+    district: District, browser: Browser
+) -> None:
+    options = {"script": AS_DEMO + COUNT_ACTIONS, "service_workers": "block"}
+    with handset(browser, district.base, viewport=LARGE, **options) as desk:
+        page = desk.open("/")
+        page.get_by_role("button", name="区领导").click()
+        page.get_by_role("link", name="通报和考核").click()
+        with page.expect_download() as download:
+            page.get_by_role("button", name="下载通报").click()
+        assert 0 < int(page.evaluate("sessionStorage.actions")) <= 3
+
+        last = Trail(district).day(0).replace(day=1) - timedelta(days=1)
+        month = f"{last.year}年{last.month}月"
+        assert download.value.suggested_filename.endswith(f"（{month}）.docx")
+        with ZipFile(download.value.path()) as file:
+            assert month in re.sub(r"<[^>]+>", "", file.read("word/document.xml").decode())
+
+
+def test_the_head_sees_a_case_close_in_the_figures_and_reads_its_dossier_offline(
     district: District, sit_down: SitDown, browser: Browser, tmp_path: Path
 ) -> None:
     page, trail = sit_down("inspector", "/"), Trail(district)
     case = watch_a_case_close(page, trail)
-    page.goto(district.base + weekly_report_of(trail.day(0)))
-    print_the_sheets(page, case["lead"], tmp_path)
+    page.goto(f"{district.base}/cockpit/review#unit=day&since={trail.day(0)}&until={trail.day(1)}")
+    open_a_units_cases(page, case)
     page.goto(f"{district.base}/cockpit/wall")
     look_at_the_wall(page)
 

@@ -24,7 +24,14 @@ DESKS = {
         *(f"/desk/organisation#{tab}" for tab in ("committees", "reorganisations", "funds")),
         "/desk/tasks",
     ),
-    "officer-cgj": ("/desk", "/desk/orders", "/desk/tasks", "/desk/organisation", "/desk/cases"),
+    "officer-cgj": (
+        "/desk",
+        "/desk/orders",
+        "/desk/tasks",
+        "/desk/organisation",
+        "/desk/cases",
+        "/desk/results",
+    ),
     "worker-c02-g03": ("/desk", "/desk/cases"),
     CLERK: (
         *("/desk", "/desk/window", "/desk/applications", "/desk/orders", "/desk/hearings", "/desk/papers"),

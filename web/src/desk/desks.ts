@@ -136,7 +136,13 @@ export const SECTIONS: Record<SectionName, readonly Desk[]> = {
       isShown: () => !!account.value?.street || [...DISTRICT, ...COMMUNITY].some(hasRole),
       page: () => import('./cockpit/Cockpit.vue'),
     },
-    { name: 'review', to: '/cockpit/review', roles: DISTRICT, page: () => import('./report/Report.vue') },
+    { name: 'review', to: '/cockpit/review', roles: DISTRICT, page: () => import('./report/Bulletin.vue') },
+    {
+      name: 'ownResults',
+      to: '/desk/results',
+      roles: [...COMMUNITY, 'department'],
+      page: () => import('./report/OwnResults.vue'),
+    },
     {
       name: 'community',
       to: '/desk/community',

@@ -321,7 +321,7 @@ def test_a_leader_gets_the_weeks_figures_and_programs_for_cases_do_not(database,
     (notice,) = handed_over(database)
     assert (notice.text_zh, notice.path) == (
         "上周全区收到上报44件，期间结案41件。现在在办35件，其中超期2件。",
-        "/cockpit/review",
+        "/cockpit/review#unit=week",
     )
     assert [each.text_zh for each in messages(database, leader, everything=True).items] == [notice.text_zh]
     assert messages(database, leader, votes=True).unread == messages(database, leader).unread == 0

@@ -11,25 +11,20 @@ import { t } from './words'
 // The toolbar of a department's order list: map, figures, duty phone and approvers.
 
 const OrderMap = defineAsyncComponent(() => import('./OrderMap.vue'))
-const OwnFigures = defineAsyncComponent(() => import('./OwnFigures.vue'))
 const Approvers = defineAsyncComponent(() => import('../drafts/Approvers.vue'))
 const showsApprovers = ref(false)
 const showsMap = ref(false)
-const showsFigures = ref(false)
 const showsPhone = ref(false)
 </script>
 
 <template>
   <div class="department-tools">
     <button type="button" class="button plain" @click="showsMap = true">{{ t.map }}</button>
-    <button v-if="hasRole('department')" type="button" class="button plain" @click="showsFigures = true">
-      {{ t.figures }}
-    </button>
+    <a v-if="hasRole('department')" class="button plain" href="/desk/results">{{ t.figures }}</a>
     <button type="button" class="button plain" @click="showsPhone = true">{{ t.dutyPhone }}</button>
     <button type="button" class="button plain" @click="showsApprovers = true">{{ draftWords.review }}</button>
     <Sheet v-model="showsApprovers" :title="draftWords.review"><Approvers /></Sheet>
     <Sheet v-model="showsMap" :title="t.map"><OrderMap /></Sheet>
-    <Sheet v-model="showsFigures" :title="t.figures"><OwnFigures /></Sheet>
     <Sheet v-model="showsPhone" :title="t.dutyPhone">
       <OwnDutyPhone :unit="dutyUnitCode(ownDepartment(), account?.community)" />
     </Sheet>

@@ -66,9 +66,6 @@ const zh = {
   mapOfFirst: (n: number): string => `只画出最先到期的${n}件。`,
   noOrders: '没有在办的工单。',
   figures: '本单位数据',
-  figuresHow: '按上报月份统计本单位主办的案件，与公开网站一致。',
-  month: '月份',
-  noFigures: '这个月没有本单位主办的案件。',
 }
 
 const en: typeof zh = {
@@ -137,9 +134,6 @@ const en: typeof zh = {
   mapOfFirst: n => `Only the ${n} that are due first are drawn.`,
   noOrders: 'No open orders.',
   figures: 'Our figures',
-  figuresHow: 'The cases that you lead, by the month of the report, as on the public site.',
-  month: 'Month',
-  noFigures: 'You lead no case of this month.',
 }
 
 /** The texts of urging, supervision and the work inside a department. */

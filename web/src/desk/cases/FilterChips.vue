@@ -18,7 +18,12 @@ const chips = computed(() => {
   const { scope = '', community = '', grid = '' } = filters.value
   const figureLabel =
     figure &&
-    [group && group !== '*' && nameRow(group, scope), figureWords.names[figure as FigureName] ?? t.figure]
+    [
+      group &&
+        group !== '*' &&
+        (scope === 'unit' && group === '-' ? figureWords.rest.department : nameRow(group, scope)),
+      figureWords.names[figure as FigureName] ?? t.figure,
+    ]
       .filter(Boolean)
       .join(' ')
   const all: [label: string | false | 0 | undefined, removal: PartialFilters][] = [

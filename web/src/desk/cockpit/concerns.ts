@@ -1,9 +1,9 @@
 import { AlarmClock, Repeat, Siren, TrendingUp, TriangleAlert } from '@lucide/vue'
 import type { Component } from 'vue'
-import type { LiveDanger, Overview, PeriodReview, ProblemSummary, PublicIncident, Todo } from '../../api/types'
+import type { Bulletin, LiveDanger, Overview, ProblemSummary, PublicIncident, Todo } from '../../api/types'
 import { formatCount } from '../../district/figures'
-import { nameOfPlace } from '../../district/figures/rows'
-import { nameOfCode, UNCLASSIFIED } from '../../district/names'
+import { isAboveLevel, nameOfPlace } from '../../district/figures/rows'
+import { nameOfCode } from '../../district/names'
 import { formatArea } from '../../incident/area'
 import { t as news } from '../../incident/words'
 import { formatDateTime, formatRelative } from '../../time/format'
@@ -12,7 +12,8 @@ import type { Tone } from '../../ui/tone'
 import { caseTableUrl } from '../cases/address'
 import { t as todoWords } from '../inbox/words'
 import { formatDelay } from '../incidents/overdue'
-import { isWidespread, notableChanges } from '../report/changes'
+import { isWidespread, listGrown } from '../report/changes'
+import { REST } from '../report/figures'
 import { countByHolder } from './holders'
 import { currentCasesUrl } from './links'
 import { countNow } from './overview'
@@ -90,31 +91,20 @@ export function describeLate(overview: Overview, maxHolders = MAX_HOLDERS): Conc
   return [{ icon: AlarmClock, tone: 'late', lead, text: '', facts, to: currentCasesUrl({ due: 'late' }) }]
 }
 
-/** Return the categories and communities whose reports have grown beyond chance, as the reports find them. */
-export function describeGrowth(shown: PeriodReview, earlier: PeriodReview): Concern[] {
-  if (!earlier.groups.length) return []
-  const within = (review: PeriodReview, scope: string) => ({
-    ...review,
-    groups: review.groups.filter(each => each.scope === scope && each.group !== UNCLASSIFIED),
-  })
-  return ['category', 'community']
-    .flatMap(scope => notableChanges(within(shown, scope), within(earlier, scope)))
-    .filter(({ measure, rose }) => measure === 'reported' && rose)
-    .map(({ now, before }) => ({
+/** Return the categories and communities whose reports have grown beyond chance. */
+export function describeGrowth({ since, until, before, categories, communities }: Bulletin): Concern[] {
+  if (!before.results.reported) return []
+  return Object.entries({ category: categories, community: communities }).flatMap(([scope, rows]) =>
+    listGrown(rows.filter(({ code }) => code !== REST && !isAboveLevel(code, scope))).map(row => ({
       icon: TrendingUp,
-      lead: nameOfCode(now.group),
-      text: [now, before].some(isWidespread)
-        ? t.householdsGrew(before.households ?? 0, now.households ?? 0)
-        : t.casesGrew(before.reported, now.reported),
-      facts: [t.growth(now.reported, now.households ?? 0)],
-      to: caseTableUrl({
-        figure: 'reported',
-        scope: now.scope,
-        group: now.group,
-        since: shown.since,
-        until: shown.until,
-      }),
-    }))
+      lead: nameOfCode(row.code),
+      text: isWidespread(row)
+        ? t.householdsGrew(row.households_before, row.households)
+        : t.casesGrew(row.reported_before, row.reported),
+      facts: [t.growth(row.reported, row.households)],
+      to: caseTableUrl({ figure: 'reported', scope, group: row.code, since, until }),
+    })),
+  )
 }
 
 export const describeProblem = (problem: ProblemSummary): Concern => ({

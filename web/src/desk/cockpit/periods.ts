@@ -10,6 +10,8 @@ const DAYS = { days7: 7, days30: 30, halfYear: 183 }
 
 /** A period that ends today, and as many days of the period before. */
 export interface Ranges {
+  /** With the days that are still to come. */
+  whole: DateRange
   shown: DateRange
   before: DateRange
 }

@@ -104,16 +104,9 @@ const rows = computed(() => {
 h3 {
   margin: 0 0 var(--gap-2);
   font-size: var(--size-l);
-  break-after: avoid;
 }
 .undone {
   color: var(--seal);
   font-weight: 600;
-}
-@media print {
-  a {
-    color: inherit;
-    text-decoration: none;
-  }
 }
 </style>

@@ -1,21 +1,33 @@
 <script setup lang="ts">
+import { ChevronLeft, ChevronRight } from '@lucide/vue'
 import { ref, watch } from 'vue'
 import { addDays } from '../../time/calendar'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
-import { periodContaining, adjacentPeriod, isValidRange, MAX_DAYS, UNITS, type Period, type Unit } from './period'
+import {
+  periodContaining,
+  adjacentPeriod,
+  isValidRange,
+  lastEnded,
+  MAX_DAYS,
+  UNITS,
+  type Period,
+  type Unit,
+} from './period'
 import { t } from './words'
 
-/** Picks a week, month, quarter or custom range, with previous and next buttons. */
+/** Picks a day, week, month, quarter or custom range, with previous and next buttons. */
 const props = defineProps<{ today: string }>()
 const period = defineModel<Period>({ required: true })
 
 const firstDay = ref('')
 const lastDay = ref('')
 const isInvalid = ref(false)
+const firstField = ref<HTMLInputElement>()
 watch(
   period,
   ({ since, until }) => {
-    firstDay.value = since
+    // The 1 of a typed 15 is a date too, and must not jump to its week's Monday.
+    if (document.activeElement !== firstField.value) firstDay.value = since
     lastDay.value = addDays(until, -1)
     isInvalid.value = false
   },
@@ -24,13 +36,15 @@ watch(
 
 function chooseUnit(event: Event) {
   const unit = (event.target as HTMLSelectElement).value as Unit
-  period.value = unit === 'days' ? { ...period.value, unit } : periodContaining(unit, period.value.since)
+  period.value = unit === 'days' ? { ...period.value, unit } : lastEnded(unit, props.today)
 }
 
 function chooseDays() {
-  const days = { since: firstDay.value, until: Date.parse(lastDay.value) ? addDays(lastDay.value, 1) : '' }
+  const { unit } = period.value
+  const last = unit === 'days' ? lastDay.value : firstDay.value
+  const days = { since: firstDay.value, until: Date.parse(last) ? addDays(last, 1) : '' }
   isInvalid.value = !isValidRange(days, props.today)
-  if (!isInvalid.value) period.value = { unit: 'days', ...days }
+  if (!isInvalid.value) period.value = unit === 'days' ? { unit, ...days } : periodContaining(unit, days.since)
 }
 </script>
 
@@ -39,17 +53,44 @@ function chooseDays() {
     <select class="input" :aria-label="t.period" :value="period.unit" @change="chooseUnit">
       <option v-for="unit in UNITS" :key="unit" :value="unit">{{ t.units[unit] }}</option>
     </select>
-    <template v-if="period.unit === 'days'">
-      <input v-model="firstDay" class="input" type="date" :aria-label="t.firstDay" :max="today" @change="chooseDays" />
-      <input v-model="lastDay" class="input" type="date" :aria-label="t.lastDay" :min="firstDay" @change="chooseDays" />
-    </template>
-    <button type="button" class="button" @click="period = adjacentPeriod(period, -1)">
-      {{ t.earlier[period.unit] }}
+    <button
+      type="button"
+      class="button"
+      :aria-label="t.earlier[period.unit]"
+      :title="t.earlier[period.unit]"
+      @click="period = adjacentPeriod(period, -1)"
+    >
+      <ChevronLeft />
     </button>
-    <button type="button" class="button" :disabled="period.until > today" @click="period = adjacentPeriod(period, 1)">
-      {{ t.later[period.unit] }}
+    <input
+      ref="firstField"
+      v-model="firstDay"
+      class="input"
+      type="date"
+      :aria-label="period.unit === 'days' ? t.firstDay : t.anyDay"
+      :max="today"
+      @change="chooseDays"
+    />
+    <input
+      v-if="period.unit === 'days'"
+      v-model="lastDay"
+      class="input"
+      type="date"
+      :aria-label="t.lastDay"
+      :min="firstDay"
+      @change="chooseDays"
+    />
+    <button
+      type="button"
+      class="button"
+      :aria-label="t.later[period.unit]"
+      :title="t.later[period.unit]"
+      :disabled="period.until > today"
+      @click="period = adjacentPeriod(period, 1)"
+    >
+      <ChevronRight />
     </button>
-    <ErrorMessage v-if="isInvalid" :error="t.wrongDays(MAX_DAYS)" />
+    <ErrorMessage v-if="isInvalid" :error="period.unit === 'days' ? t.wrongDays(MAX_DAYS) : t.wrongDay" />
   </div>
 </template>
 

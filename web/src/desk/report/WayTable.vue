@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { WayFigures } from '../../api/types'
 import { figureWords, formatCount } from '../../district/figures'
-import { formatRateWithCounts } from './review'
+import { formatRateWithCounts } from './figures'
 import { t } from './words'
 
 /** The cases that went through a street, beside those that went directly to a community. */
@@ -38,6 +38,6 @@ const ROWS: [name: () => string, cell: (way: WayFigures) => string][] = [
         </tr>
       </tbody>
     </table>
-    <p class="soft report-note">{{ t.waysHow }}</p>
+    <p class="soft">{{ t.waysHow }}</p>
   </section>
 </template>

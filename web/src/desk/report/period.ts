@@ -1,7 +1,9 @@
-/** The periods of a review. Days are `2026-01-31` and have no zone. */
+/** The periods of a bulletin. Days are `2026-01-31` and have no zone. */
+import { ref, watch } from 'vue'
 import { toLocalDay, daysBetween, addDays } from '../../time/calendar'
+import { formatAs, formatDateRange, formatFullDate } from '../../time/format'
 
-export const UNITS = ['week', 'month', 'quarter', 'days'] as const
+export const UNITS = ['day', 'week', 'month', 'quarter', 'days'] as const
 export type Unit = (typeof UNITS)[number]
 
 export interface DateRange {
@@ -15,8 +17,6 @@ export interface Period extends DateRange {
 
 export const MAX_DAYS = 366
 const DAYS_PER_WEEK = 7
-const WEEKS_PER_YEAR = 52
-const MONTHS_PER_YEAR = 12
 const MONTHS_PER_UNIT = { month: 1, quarter: 3 }
 
 const countDays = ({ since, until }: DateRange): number => daysBetween(since, until)
@@ -27,8 +27,9 @@ function addMonths(day: string, months: number): string {
   return toLocalDay(date.setUTCMonth(date.getUTCMonth() + months))
 }
 
-/** Return the week, month or quarter that contains a day. Weeks begin on Monday. */
+/** Return the day, week, month or quarter that contains a day. Weeks begin on Monday. */
 export function periodContaining(unit: Exclude<Unit, 'days'>, day: string): Period {
+  if (unit === 'day') return { unit, since: day, until: addDays(day, 1) }
   const date = new Date(day)
   if (unit === 'week') {
     const daysSinceMonday = (date.getUTCDay() + 6) % DAYS_PER_WEEK
@@ -51,27 +52,17 @@ export function adjacentPeriod(period: Period, direction: -1 | 1): Period {
   }
 }
 
-/** Return the same period a year earlier. A week goes back by 52 weeks, so that the weekdays line up. */
-function yearEarlier({ unit, since, until }: Period): DateRange {
-  if (unit === 'week') return periodContaining(unit, addDays(since, -WEEKS_PER_YEAR * DAYS_PER_WEEK))
-  const first = addMonths(since, -MONTHS_PER_YEAR)
-  return {
-    since: first,
-    until: unit === 'days' ? addDays(first, countDays({ since, until })) : periodContaining(unit, first).until,
-  }
-}
-
-/** Return the ranges to compare. An unfinished period ends today, and the other two are cut to the same length. */
+/** Return the ranges to compare. An unfinished period ends today, and the one before is cut to the same length. */
 export function comparisonRanges(
   period: Period,
   today: string,
-): { shown: DateRange; before: DateRange; lastYear: DateRange } {
+): { whole: DateRange; shown: DateRange; before: DateRange } {
   const shown = { since: period.since, until: minDay(period.until, addDays(today, 1)) }
   const truncate = ({ since, until }: DateRange): DateRange => ({
     since,
     until: shown.until < period.until ? minDay(until, addDays(since, countDays(shown))) : until,
   })
-  return { shown, before: truncate(adjacentPeriod(period, -1)), lastYear: truncate(yearEarlier(period)) }
+  return { whole: period, shown, before: truncate(adjacentPeriod(period, -1)) }
 }
 
 const isDay = (text: string): boolean => /^2\d{3}-\d\d-\d\d$/.test(text) && !Number.isNaN(Date.parse(text))
@@ -79,11 +70,28 @@ const isDay = (text: string): boolean => /^2\d{3}-\d\d-\d\d$/.test(text) && !Num
 export const isValidRange = (days: DateRange, today: string): boolean =>
   isDay(days.since) && isDay(days.until) && days.since <= today && countDays(days) > 0 && countDays(days) <= MAX_DAYS
 
-/** Parse a URL fragment. The default is yesterday's week, so that Monday shows the week that has just ended. */
+/** Return the latest day, week, month or quarter that has ended. */
+export const lastEnded = (unit: Exclude<Unit, 'days'>, today: string): Period =>
+  adjacentPeriod(periodContaining(unit, today), -1)
+
+/** Parse a URL fragment. Without days it means the unit's last period, and without a unit last month. */
 export function parsePeriod(fragment: string, today: string): Period {
   const params = new URLSearchParams(fragment.replace(/^#/, ''))
-  const unit = UNITS.find(each => each === params.get('unit'))
+  const unit = UNITS.find(each => each === params.get('unit')) ?? 'month'
   const days = { since: params.get('since') ?? '', until: params.get('until') ?? '' }
-  if (!unit || !isValidRange(days, today)) return periodContaining('week', addDays(today, -1))
+  if (!isValidRange(days, today)) return lastEnded(unit === 'days' ? 'month' : unit, today)
   return unit === 'days' ? { unit, ...days } : periodContaining(unit, days.since)
+}
+
+/** The chosen period, kept in the address so that Back returns to it from a list of cases. */
+export function useChosenPeriod(today: string) {
+  const period = ref(parsePeriod(location.hash, today))
+  watch(period, chosen => history.replaceState(history.state, '', `#${new URLSearchParams({ ...chosen })}`))
+  return period
+}
+
+export function formatPeriod({ since, until }: DateRange): string {
+  const month = periodContaining('month', since)
+  if (month.since === since && month.until === until) return formatAs(since, { year: 'numeric', month: 'long' })
+  return addDays(since, 1) === until ? formatFullDate(since) : formatDateRange(since, addDays(until, -1))
 }

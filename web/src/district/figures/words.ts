@@ -36,7 +36,6 @@ const zh: Texts = {
     resolution: '解决率',
     response: '响应率',
     rework: '重办率',
-    returns: '退回率',
   },
   definitions: {
     reported: '这段时间上报的案件，不含并案和撤销的',
@@ -54,7 +53,6 @@ const zh: Texts = {
     resolution: '上报人说已解决的回访÷有效回访',
     response: '按期联系了上报人的案件÷派给承办单位的案件（还没有答复的按未联系计）',
     rework: '核查不通过或重新办理的案件÷答复过的案件',
-    returns: '该单位退回的案件÷派给该单位的案件',
   },
   counts: {
     completion: (part, all) => `网格员上报${all}件，其中结案${part}件`,
@@ -63,7 +61,6 @@ const zh: Texts = {
     resolution: (part, all) => `有效回访${all}次，其中已解决${part}次`,
     response: (part, all) => `派给承办单位${all}件，其中按期联系${part}件`,
     rework: (part, all) => `答复过${all}件，其中重办${part}件`,
-    returns: (part, all) => `派来${all}件，其中退回${part}件`,
   },
   noCases: '暂无数据',
   stillInProgress: '新案件还在办理',
@@ -91,7 +88,6 @@ const en: Texts = {
     resolution: 'Solved',
     response: 'Reporter contacted in time',
     rework: 'Done again',
-    returns: 'Returned',
   },
   definitions: {
     reported: 'cases reported in the period, without merged and cancelled ones',
@@ -110,7 +106,6 @@ const en: Texts = {
     resolution: 'return visits at which the reporter called it solved ÷ valid return visits',
     response: 'cases answered after contacting the reporter in time ÷ cases sent to a department',
     rework: 'cases that failed a check or were reopened ÷ answered cases',
-    returns: 'cases that the department returned ÷ cases that it was offered',
   },
   counts: {
     completion: (part, all) => `${part} closed of ${all} from grid workers`,
@@ -119,7 +114,6 @@ const en: Texts = {
     resolution: (part, all) => `${part} solved of ${all} asked`,
     response: (part, all) => `${part} contacted of ${all} sent to a department`,
     rework: (part, all) => `${part} done again of ${all} answered`,
-    returns: (part, all) => `${part} returned of ${all} offered`,
   },
   noCases: 'no data yet',
   stillInProgress: 'new cases still open',

@@ -16,7 +16,7 @@ export async function findDestination(message: MessageView): Promise<string> {
   }
   if (vote_id && hasRole('resident')) return `/votes/${vote_id}`
   if (template.startsWith('update.')) return hasRole('clerk') ? '/desk#register_update' : '/residents'
-  if (template === 'week.figures') return '/cockpit/review'
+  if (template === 'week.figures') return '/cockpit/review#unit=week'
   if (template === 'care.home_needs_help') return `/canvasses/${case_id}`
   if (template === 'care.supplies_needed') return `/errands/${case_id}`
   if (template.startsWith('care.')) return '/today'

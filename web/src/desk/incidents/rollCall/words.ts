@@ -28,7 +28,8 @@ const zh = {
   >,
   close: '结束排查',
   closeReason: '结束的原因',
-  closeHint: (n: number) => `还有${n}人未联系上，结束后不再提醒任何人。人数会写入情况报告和周报。请不要写居民的姓名。`,
+  closeHint: (n: number) =>
+    `还有${n}人未联系上，结束后不再提醒任何人。人数会写入情况报告，区领导也能看到。请不要写居民的姓名。`,
   closed: (n: number) => `结束排查，当时有${n}人未联系上`,
   reopen: '继续排查',
   age: (n: number) => `${n}岁`,
@@ -66,7 +67,7 @@ const en: typeof zh = {
   close: 'End the roll call',
   closeReason: 'Why it ends',
   closeHint: n =>
-    `Not reached: ${n}. Nobody is reminded of them again, and the number stays in the incident’s report and the weekly report. Name no resident.`,
+    `Not reached: ${n}. Nobody is reminded of them again, and the number stays in the incident’s report, and the district’s head sees it. Name no resident.`,
   closed: n => `Ended the roll call with ${n} not reached`,
   reopen: 'Resume the roll call',
   age: n => `aged ${n}`,
