@@ -48,11 +48,12 @@ export async function exportSupervised(): Promise<void> {
     // Files get passed around, so they never contain confidential text.
     const texts = new Map(items.map(row => [row.case_id, row.confidential ? caseWords.notExported : row.text]))
     rows.push(
-      ...batch.map(({ case_id: id, number, unit, state, text, due_on: day, progress }) => [
+      ...batch.map(({ case_id: id, number, unit, state, text, instructed_by, due_on: day, progress }) => [
         number,
         texts.get(id),
         unit,
         state,
+        instructed_by,
         text,
         day,
         progress,

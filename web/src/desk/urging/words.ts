@@ -17,7 +17,7 @@ const zh = {
   answered: '已反馈',
   export: '导出 Excel',
   supervisedList: '督办清单',
-  columns: ['编号', '内容', '承办单位', '状态', '督办要求', '督办期限', '最新进展'],
+  columns: ['编号', '内容', '承办单位', '状态', '批示领导', '督办要求', '督办期限', '最新进展'],
 }
 
 const en: typeof zh = {
@@ -37,7 +37,16 @@ const en: typeof zh = {
   answered: 'Answered',
   export: 'Export to Excel',
   supervisedList: 'Under supervision',
-  columns: ['Number', 'Report', 'Department', 'State', 'Instruction', 'Due', 'Latest progress'],
+  columns: [
+    'Number',
+    'Report',
+    'Department',
+    'State',
+    'On the instruction of',
+    'Instruction',
+    'Due',
+    'Latest progress',
+  ],
 }
 
 /** The texts of the lists of supervised cases. */
