@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { ChevronRight } from '@lucide/vue'
 import { computed, defineAsyncComponent, ref } from 'vue'
+import { Letterhead } from '../district/lazyLetterhead'
 import { path } from '../router/router'
 import { hasRole } from '../session/session'
 import SessionEnded from '../session/SessionEnded.vue'
 import { useNow } from '../time/clock'
-import { formatDate, formatTime, formatWeekday } from '../time/format'
+import { formatDate, formatFullDateTime, formatTime, formatWeekday } from '../time/format'
 import { useKeys } from '../ui/keys'
 import Sheet from '../ui/Sheet.vue'
 import Tabs from '../ui/Tabs.vue'
@@ -78,12 +79,17 @@ if (hasRole('dispatcher'))
       <PendingDangers v-if="hasRole('dispatcher')" />
       <Proposals v-if="hasRole('dispatcher')" />
       <div :class="{ 'with-tools': $slots.tools }">
-        <Tabs v-if="showsTabs" class="section-tabs" :model-value="address" :tabs="tabs" :label="t.pages" />
+        <Tabs v-if="showsTabs" class="section-tabs unprinted" :model-value="address" :tabs="tabs" :label="t.pages" />
         <section v-if="$slots.tools" class="tools wrap unprinted" :aria-label="t.tools"><slot name="tools" /></section>
       </div>
     </div>
     <main>
       <h1 v-if="title" class="unseen">{{ title }}</h1>
+      <div v-if="title && section === 'figures'" class="paper-head only-printed">
+        <Letterhead />
+        <b>{{ title }}</b>
+        <span>{{ formatFullDateTime(time) }}</span>
+      </div>
       <slot />
     </main>
     <Sheet v-model="isHelpOpen" :title="t.help"><Help /></Sheet>
@@ -190,6 +196,15 @@ main {
   .desk {
     display: block;
     min-height: 0;
+  }
+  .paper-head {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding: 0 var(--gap-4);
+  }
+  .paper-head b {
+    font-size: 16pt;
   }
 }
 </style>

@@ -37,4 +37,14 @@ defineSlots<{ default(): unknown }>()
     padding: var(--gap-3) var(--pad);
   }
 }
+@media print {
+  .board {
+    --pile: 2.5rem;
+    display: block;
+  }
+  .board > :deep(*) {
+    margin-bottom: var(--gap-3);
+    break-inside: avoid;
+  }
+}
 </style>

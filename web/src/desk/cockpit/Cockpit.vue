@@ -1,9 +1,10 @@
 <script setup lang="ts">
 import { Monitor } from '@lucide/vue'
 import { computed } from 'vue'
-import { readNames } from '../../district/names'
+import { nameOfCode, readNames } from '../../district/names'
 import { toLocalDay } from '../../time/calendar'
 import Listing from '../../ui/Listing.vue'
+import { words } from '../../words/words'
 import Frame from '../Frame.vue'
 import { ownArea } from './area'
 import Board from './Board.vue'
@@ -12,7 +13,7 @@ import DeskConcerns from './DeskConcerns.vue'
 import Places from './map/Places.vue'
 import { readOverview } from './overview'
 import PeriodChoice from './PeriodChoice.vue'
-import { rangesOf, usePeriod } from './periods'
+import { describeRanges, rangesOf, usePeriod } from './periods'
 import Results from './Results.vue'
 import Steps from './Steps.vue'
 import { t } from './words'
@@ -35,6 +36,10 @@ void readNames()
         {{ t.wall }}
       </a>
     </template>
+    <p v-if="ranges" class="only-printed covered">
+      <b>{{ nameOfCode(ownArea()?.group) }}</b>
+      {{ t.period }}{{ words.colon }}{{ describeRanges(ranges) }}
+    </p>
     <Listing :query="query" :empty="false" empty-text="">
       <!-- Reading the overview brings the server's figures up to date, so the rest is asked for after it. -->
       <Board v-if="overview && ranges">
@@ -47,3 +52,9 @@ void readNames()
     </Listing>
   </Frame>
 </template>
+
+<style scoped>
+.covered {
+  padding: var(--gap-2) var(--gap-4) 0;
+}
+</style>

@@ -22,7 +22,7 @@ function openCases({ since, until }: PeriodCount) {
 <template>
   <Panel :heading="t.everyDay" :note="t.inDays(days.length, describe(total))">
     <template v-if="!ownArea()" #end>
-      <a :href="`${TABLES_PATH}#time`">{{ t.byDayAndMonth }}</a>
+      <a :href="`${TABLES_PATH}#time`" class="unprinted">{{ t.byDayAndMonth }}</a>
     </template>
     <div class="chart soft" aria-hidden="true">
       <span class="most">{{ formatCount(maxReported) }}</span>

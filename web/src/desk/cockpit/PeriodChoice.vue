@@ -1,18 +1,14 @@
 <script setup lang="ts">
-import { addDays } from '../../time/calendar'
-import type { DateRange } from '../report/period'
-import { formatMonthDay } from './overview'
-import { PERIODS, type PeriodName, type Ranges } from './periods'
+import { describeRanges, PERIODS, type PeriodName, type Ranges } from './periods'
 import { t } from './words'
 
 /** Chooses the period of the results, and says which days are compared. */
 defineProps<{ ranges: Ranges | null }>()
 const period = defineModel<PeriodName>({ required: true })
-const formatDays = ({ since, until }: DateRange) => t.fromTo(formatMonthDay(since), formatMonthDay(addDays(until, -1)))
 </script>
 
 <template>
-  <span v-if="ranges" class="soft">{{ t.compared(formatDays(ranges.shown), formatDays(ranges.before)) }}</span>
+  <span v-if="ranges" class="soft">{{ describeRanges(ranges) }}</span>
   <select v-model="period" class="input" :aria-label="t.period">
     <option v-for="each in PERIODS" :key="each" :value="each">{{ t.periods[each] }}</option>
   </select>

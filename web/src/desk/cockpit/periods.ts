@@ -2,6 +2,8 @@ import { computed } from 'vue'
 import { useChoice } from '../../router/choice'
 import { addDays } from '../../time/calendar'
 import { comparisonRanges, periodContaining, type DateRange, type Period } from '../report/period'
+import { formatMonthDay } from './overview'
+import { t } from './words'
 
 /** The calendar's periods are those of the reports, and half a year is that of the public site. */
 export const PERIODS = ['days7', 'days30', 'halfYear', 'week', 'month', 'quarter'] as const
@@ -23,6 +25,10 @@ export function rangesOf(name: PeriodName, today: string): Ranges {
       : { unit: 'days', since: addDays(today, 1 - DAYS[name]), until: addDays(today, 1) }
   return comparisonRanges(period, today)
 }
+
+const formatDays = ({ since, until }: DateRange) => t.fromTo(formatMonthDay(since), formatMonthDay(addDays(until, -1)))
+
+export const describeRanges = ({ shown, before }: Ranges): string => t.compared(formatDays(shown), formatDays(before))
 
 /** The chosen period, kept in the address. */
 export function usePeriod() {

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import type { CommunityReport, ReportContent } from '../../../api/types'
+import Letterhead from '../../../district/Letterhead.vue'
 import { nameOfCode } from '../../../district/names'
 import Closing from '../../../print/Closing.vue'
 import { formatFullDate } from '../../../time/format'
@@ -14,6 +15,7 @@ defineProps<{ community: string; content: ReportContent; posted?: CommunityRepor
 
 <template>
   <section>
+    <Letterhead />
     <h1>
       {{ nameOfCode(community) }}
       <br />
