@@ -95,7 +95,7 @@
 /desk/orders: department#find-an-order
 /orders/:id: department#sign-or-return
 /cockpit: head#seeing-how-things-stand
-/cockpit/wall: head#seeing-how-things-stand
+/cockpit/wall: head#showing-the-figures-on-a-wall
 /cockpit/tables: head#seeing-how-things-stand
 /cockpit/review: head#writing-the-bulletin
 /desk/results: department#see-your-units-figures

@@ -14,7 +14,7 @@ from gateway.http.refusals import AddressNotAllowed, Unauthenticated
 _SIGN_OUT = "sessions.end_session"
 # Anybody may report from anywhere, and any report may be an emergency.
 _REPORTING = frozenset({"cases.report_case", "media.upload"})
-# None of these tells anything about a resident. The last two are what a wall display reads.
+# None of these tells anything about a resident. The last four are what a wall display reads.
 ALLOWED_WHILE_LOCKED = frozenset(
     {
         _SIGN_OUT,
@@ -22,6 +22,8 @@ ALLOWED_WHILE_LOCKED = frozenset(
         "locks.get_desk_lock",
         "locks.postpone_desk_lock",
         "figures.overview",
+        "assessment.assessment",
+        "assessment.bulletin",
         "live.changes",
     }
 )

@@ -41,6 +41,8 @@ export const bulletin = (given: object = {}) =>
     volume: { received: 140, merged: 7, cancelled: 3, closed: 120, open: 10, refused: 0 },
     categories: [],
     communities: [],
+    estates: [],
+    villages: [],
     weights: null,
     minimum_volume: 10,
     units: units(),

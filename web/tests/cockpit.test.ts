@@ -4,13 +4,11 @@ import type { Overview } from '../src/api/types'
 import DeskConcerns from '../src/desk/cockpit/DeskConcerns.vue'
 import { reloadOnChange } from '../src/desk/cockpit/following'
 import { countByHolder } from '../src/desk/cockpit/holders'
-import { IS_WALL } from '../src/desk/cockpit/links'
 import Places from '../src/desk/cockpit/map/Places.vue'
 import { rangesOf } from '../src/desk/cockpit/periods'
 import { compareRates } from '../src/desk/cockpit/results'
 import Results from '../src/desk/cockpit/Results.vue'
 import Steps from '../src/desk/cockpit/Steps.vue'
-import WallConcerns from '../src/desk/cockpit/WallConcerns.vue'
 import { account } from '../src/session/session'
 import { bulletin, volume } from './bulletins'
 import { mount } from './pages'
@@ -50,7 +48,7 @@ const square = (code: string, tier: string, x: number) => ({
 function show(
   component: Component,
   props: () => object,
-  { roles = ['inspector'], isWall = false, features = [] as object[], todos = [] as object[], street = '' } = {},
+  { roles = ['inspector'], features = [] as object[], todos = [] as object[], street = '' } = {},
 ) {
   account.value = { roles, community: 'c0', street } as typeof account.value
   onTestFinished(() => void (account.value = null))
@@ -71,7 +69,7 @@ function show(
     return json(answers[pathname] ?? { items: [INCIDENT] })
   })
   const page = document.createElement('div')
-  mount(page, defineComponent({ provide: { [IS_WALL]: isWall }, render: () => h(component, props()) }))
+  mount(page, defineComponent({ render: () => h(component, props()) }))
   const texts = (selector: string) => [...page.querySelectorAll(selector)].map(each => each.textContent!.trim())
   const links = () => [...page.querySelectorAll('a')].map(each => each.getAttribute('href')!)
   return { page, state, texts, links, paths: () => received.map(({ path }) => path.split('?')[0]) }
@@ -133,15 +131,6 @@ test('a street office gets the results of its street, and they lead to its cases
   const { page, links } = show(Results, () => ({ ranges, revision: '' }), { roles: ['department'], street: 'c0' })
   await waitFor(() => expect(page.textContent).toMatch(/95.0%/))
   for (const link of links()) expect(link).toContain('scope=street')
-})
-
-test('the wall has no link, no words from reports, and no rescuer of a private danger', async () => {
-  const { page, links } = show(WallConcerns, () => ({ overview, ranges, revision: '' }), { isWall: true })
-  await waitFor(() => expect(page.textContent).toMatch(/险情.*供热管道抢修.*超期9件.*从31件增加到58件/))
-  expect(page.querySelector('li')!.textContent).not.toContain('处置中')
-  expect(page.textContent).not.toContain(PROBLEM.place)
-  expect(page.textContent).toContain('4项，不含反复问题')
-  expect(links()).toEqual([])
 })
 
 test('people whom a roll call has not reached in time need the head, after the incident has ended too', async () => {

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import type { Component } from 'vue'
 import Cockpit from '../src/desk/cockpit/Cockpit.vue'
-import Wall from '../src/desk/cockpit/Wall.vue'
+import Wall from '../src/desk/cockpit/wall/Wall.vue'
 import Bulletin from '../src/desk/report/Bulletin.vue'
 import { account } from '../src/session/session'
 import { bulletin, results } from './bulletins'
@@ -56,12 +56,9 @@ function show(component: Component) {
 
 const textOf = (element: Element) => element.textContent!.replace(/\s/g, '')
 
-test.each([
-  ['cockpit', Cockpit, '[data-figure]'],
-  ['wall', Wall, '[data-figure]'],
-])('the %s gives each figure its one name, value and counts', async (_name, component, selector) => {
-  const page = show(component)
-  const tiles = () => [...page.querySelectorAll(selector)].map(textOf)
+test('the cockpit gives each figure its one name, value and counts', async () => {
+  const page = show(Cockpit)
+  const tiles = () => [...page.querySelectorAll('[data-figure]')].map(textOf)
   for (const [name, ...numbers] of [...RATES.map(({ reads }) => reads), ['期间结案', '3,017']])
     await waitFor(() => expect(tiles()).toContainEqual(expect.stringMatching(`^${name}.*${numbers.join('.*')}`)))
   await waitFor(() => expect(tiles().find(tile => tile.startsWith('满意率'))).toContain('上期'))
@@ -73,4 +70,10 @@ test.each(RATES.slice(1))('so does the bulletin for $figure', async ({ reads }) 
   const page = show(Bulletin)
   const tiles = () => [...page.querySelectorAll('.totals > div')].map(textOf)
   await waitFor(() => expect(tiles()).toContainEqual(expect.stringContaining(reads.join(''))))
+})
+
+test.each(RATES.slice(1))('and the wall for $figure', async ({ figure, numerator, denominator, reads }) => {
+  const page = show(Wall)
+  const expected = `${reads[0]}${reads[1]}${numerator}/${denominator}`
+  await waitFor(() => expect(textOf(page.querySelector(`[data-figure=${figure}]`)!)).toContain(expected))
 })

@@ -20,6 +20,8 @@ pytestmark = pytest.mark.extended
 
 TEXT = "<b>三号楼</b>门口的路灯不亮了，晚上很黑。"
 SMALL_DESK, WALL = {"width": 1024, "height": 768}, {"width": 1920, "height": 1080}
+# What the browser leaves of a common laptop's screen.
+LAPTOP = {"width": 1366, "height": 657}
 # A page that hears nothing asks by itself only after a minute and a half.
 HEARS_WITHIN_S = 60
 OVERLAPPING_LABELS = """() => {
@@ -34,6 +36,16 @@ SMALLEST_TEXT_PX = """() => Math.min(...[...document.querySelectorAll('main *')]
   .filter(each => [...each.childNodes].some(node => node.nodeType === 3 && node.data.trim())
     && !each.closest('.unseen'))
   .map(each => parseFloat(getComputedStyle(each).fontSize)))"""
+CUT_OFF = """() => [...document.querySelectorAll('main section *, main header *')]
+  .filter(each => each.checkVisibility({ visibilityProperty: true }) && !each.closest('.unseen, svg'))
+  .filter(each => {
+    const [box, card] = [each, each.closest('section, header')].map(one => one.getBoundingClientRect())
+    const clips = getComputedStyle(each).overflow !== 'visible'
+    return box.top < card.top - 1 || box.left < card.left - 1
+      || box.bottom > Math.min(card.bottom, innerHeight) + 1
+      || box.right > Math.min(card.right, innerWidth) + 1
+      || clips && (each.scrollWidth > each.clientWidth || each.scrollHeight > each.clientHeight)
+  }).map(each => each.outerHTML.slice(0, 200))"""
 
 
 def watch_a_case_close(page: Page, trail: Trail) -> dict[str, Any]:
@@ -68,12 +80,18 @@ def watch_a_case_close(page: Page, trail: Trail) -> dict[str, Any]:
 
 def look_at_the_wall(page: Page) -> None:
     resize(page, WALL)
-    page.locator("[data-step]").first.wait_for()
-    page.locator("[data-figure='closed'] .value").wait_for()
+    expect(page.locator("[data-figure='reported'] .value")).to_contain_text(
+        re.compile(r"\d"), timeout=WAIT_MS
+    )
+    page.locator(".first-rows td").first.wait_for()
+    expect(page.locator("h1")).to_have_text(re.compile(".+群众诉求办理情况"))
     check(page)
     assert page.locator("button, a, input, select").count() == 0
-    assert page.evaluate("document.documentElement.scrollHeight <= innerHeight")
     assert page.evaluate(SMALLEST_TEXT_PX) >= 28
+    for size in (WALL, LAPTOP):
+        resize(page, size)
+        eventually(lambda: page.evaluate(CUT_OFF), lambda parts: not parts)
+        assert page.evaluate("document.documentElement.scrollHeight <= innerHeight")
 
 
 def open_a_units_cases(page: Page, case: dict[str, Any]) -> None:

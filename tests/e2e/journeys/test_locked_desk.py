@@ -61,7 +61,7 @@ def test_a_locked_desk_keeps_its_draft_its_alarm_and_its_wall(district: District
         expect(page.locator("#text")).to_be_hidden()
         check(page)
         open_while_locked("/cockpit/wall")
-        other.locator("main.wall").wait_for()
+        other.locator("main.wall [data-figure='reported']").get_by_text("上期").wait_for()
         open_while_locked("/desk/cases")
         other.get_by_text("工作台已锁定").wait_for()
 

@@ -157,7 +157,7 @@ export const SECTIONS: Record<SectionName, readonly Desk[]> = {
     },
     { name: 'tables', to: '/cockpit/tables', roles: DISTRICT, page: () => import('./cockpit/tables/Tables.vue') },
     // For a wall, without the frame.
-    { to: '/cockpit/wall', page: () => import('./cockpit/Wall.vue') },
+    { to: '/cockpit/wall', page: () => import('./cockpit/wall/Wall.vue') },
   ],
   settings: [
     { name: 'setup', to: '/desk/setup', roles: ['operator'], page: () => import('./setup/Setup.vue') },

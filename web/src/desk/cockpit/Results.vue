@@ -1,16 +1,13 @@
 <script setup lang="ts">
 import { ArrowDown, ArrowUp } from '@lucide/vue'
-import { inject } from 'vue'
 import { figureWords } from '../../district/figures'
 import Listing from '../../ui/Listing.vue'
-import { IS_WALL } from './links'
 import type { Ranges } from './periods'
 import { readResults } from './results'
 import { t } from './words'
 
 /** A period's results with their counts and their change. They are loaded again when `revision` changes. */
 const props = defineProps<{ ranges: Ranges; revision: string }>()
-const isWall = inject(IS_WALL, false)
 const { results, failed } = readResults(
   () => props.ranges,
   () => props.revision,
@@ -19,15 +16,14 @@ const { results, failed } = readResults(
 
 <template>
   <section class="period-results" :aria-label="t.results">
-    <Listing v-if="failed && !isWall" :query="failed" :empty="false" empty-text="" />
+    <Listing v-if="failed" :query="failed" :empty="false" empty-text="" />
     <div class="tiles">
-      <component
-        :is="isWall ? 'div' : 'a'"
+      <a
         v-for="{ figure, value, unit, counts, before, change, trend, href } in results"
         :key="figure"
         class="tile"
         :data-figure="figure"
-        :href="isWall ? undefined : href"
+        :href="href"
         :title="figureWords.definitions[figure]"
       >
         <div class="line name">
@@ -45,7 +41,7 @@ const { results, failed } = readResults(
           </span>
         </p>
         <p class="counts soft">{{ counts }}</p>
-      </component>
+      </a>
     </div>
   </section>
 </template>
@@ -67,7 +63,7 @@ const { results, failed } = readResults(
   text-decoration: none;
   outline-offset: -3px;
 }
-a.tile:hover {
+.tile:hover {
   background: var(--ground);
 }
 .line {
@@ -111,7 +107,7 @@ small {
     display: grid;
   }
 }
-@media (min-width: 60rem) {
+@media print, (min-width: 60rem) {
   .tiles {
     grid-template-columns: repeat(4, minmax(0, 1fr));
   }

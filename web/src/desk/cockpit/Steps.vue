@@ -1,9 +1,9 @@
 <script setup lang="ts">
-import { computed, inject } from 'vue'
+import { computed } from 'vue'
 import type { StepCount } from '../../api/types'
 import { figureWords, formatCount } from '../../district/figures'
 import FigureLink from './FigureLink.vue'
-import { currentCasesUrl, IS_WALL } from './links'
+import { currentCasesUrl } from './links'
 import { countNow } from './overview'
 import Panel from './Panel.vue'
 import Pile from './Pile.vue'
@@ -12,14 +12,13 @@ import { t } from './words'
 
 /** Shows at which steps the open cases stand. */
 const props = defineProps<{ steps: StepCount[] }>()
-const isWall = inject(IS_WALL, false)
 const scale = computed(() => pileScale(props.steps))
 const open = computed(() => countNow(props, 'cases'))
 const today = computed(() => countNow(props, 'today'))
 </script>
 
 <template>
-  <Panel class="steps" :note="isWall ? undefined : t.dot(scale.casesPerDot)">
+  <Panel class="steps" :note="t.dot(scale.casesPerDot)">
     <template #heading>
       <FigureLink :value="open" :formula="figureWords.definitions.open" :href="currentCasesUrl({})" data-figure="open">
         {{ t.counted(figureWords.names.open, formatCount(open)) }}
@@ -48,7 +47,7 @@ const today = computed(() => countNow(props, 'today'))
             {{ t.lateOf(formatCount(late)) }}
           </FigureLink>
         </p>
-        <Pile v-if="!isWall" class="pile" :cases="cases" :late="late" v-bind="scale" />
+        <Pile class="pile" :cases="cases" :late="late" v-bind="scale" />
       </li>
     </ol>
   </Panel>
@@ -92,7 +91,7 @@ p .late {
   height: var(--pile, 3.5rem);
   margin-top: auto;
 }
-@media (min-width: 60rem) {
+@media print, (min-width: 60rem) {
   ol {
     grid-template-columns: repeat(4, minmax(0, 1fr));
   }

@@ -50,11 +50,6 @@ export const describeDanger = (danger: LiveDanger): Concern => ({
   to: `/cases/${danger.case_id}`,
 })
 
-export const withoutRescuer = (danger: LiveDanger): Concern => ({
-  ...describeDanger(danger),
-  facts: [formatRelative(Date.parse(danger.since)), !danger.rescuer && t.noRescuer],
-})
-
 export function describeIncident(incident: PublicIncident): Concern {
   const { state, starts_at: start } = incident
   return {
@@ -83,10 +78,10 @@ export const describeOverdueStep = ({ kind, title, count, due_at: due, subject_i
 })
 
 /** Say how many cases are overdue and with whom, if any are. */
-export function describeLate(overview: Overview, maxHolders = MAX_HOLDERS): Concern[] {
+export function describeLate(overview: Overview): Concern[] {
   const late = countNow(overview, 'late')
   if (!late) return []
-  const facts = countByHolder(overview, 'late', maxHolders).map(each => t.counted(each.name, formatCount(each.cases)))
+  const facts = countByHolder(overview, 'late', MAX_HOLDERS).map(each => t.counted(each.name, formatCount(each.cases)))
   const lead = t.lateCases(formatCount(late))
   return [{ icon: AlarmClock, tone: 'late', lead, text: '', facts, to: currentCasesUrl({ due: 'late' }) }]
 }

@@ -2,10 +2,7 @@ import { bilingual } from '../../words/words'
 
 const zh = {
   title: '驾驶舱',
-  wallTitle: '全区办事',
   wall: '大屏',
-  asOf: (when: string): string => `截至${when}`,
-  stale: (when: string): string => `连接中断，这是${when}的数字`,
   period: '统计时段',
   periods: { days7: '近7天', days30: '近30天', halfYear: '近半年', week: '本周', month: '本月', quarter: '本季度' },
   fromTo: (first: string, last: string): string => (first === last ? first : `${first}至${last}`),
@@ -24,8 +21,6 @@ const zh = {
 
   concerns: '需要关注',
   items: (n: number): string => `${n}项`,
-  itemsOnWall: (n: number): string => `${n}项，不含反复问题`,
-  firstItems: (n: number): string => `显示前${n}项`,
   noConcerns: '现在没有需要关注的事。',
   danger: '险情',
   possibleDanger: '险情待核实',
@@ -82,10 +77,7 @@ const zh = {
 
 const en: typeof zh = {
   title: 'Cockpit',
-  wallTitle: 'The district today',
   wall: 'Wall display',
-  asOf: when => `As of ${when}`,
-  stale: when => `No connection. As of ${when}`,
   period: 'Period',
   periods: {
     days7: 'Last 7 days',
@@ -114,8 +106,6 @@ const en: typeof zh = {
 
   concerns: 'Needs attention',
   items: n => `${n}`,
-  itemsOnWall: n => `${n}, without recurring problems`,
-  firstItems: n => `The first ${n}`,
   noConcerns: 'Nothing needs attention now.',
   danger: 'Danger to life',
   possibleDanger: 'Possible danger',

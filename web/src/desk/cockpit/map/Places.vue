@@ -18,7 +18,7 @@ import DistrictMap from './DistrictMap.vue'
 import type { Tier } from './shades'
 import Tiles from './Tiles.vue'
 
-/** Where the open cases are: a map, or tiles without outlines, beside a list that adds up to all of them. */
+/** Where the open cases are: a map, or tiles without outlines, beside a list that adds up to all of them. A wall has room for the map or the list. */
 const props = defineProps<{ overview: Overview }>()
 const MAX_ROWS = 5
 const isWall = inject(IS_WALL, false)
@@ -58,10 +58,10 @@ const rest = computed(() => listed.value.reduce((left, { open }) => left - open,
 <template>
   <Panel class="places" :heading="t.openByPlace" :note="hasOutlines && isFictional ? t.invented : undefined">
     <template v-if="!isWall && !area" #end>
-      <Chips v-model="tier" class="tiers" :label="t.divideBy" :options="toOptions(t.tiers)" />
-      <a :href="TABLES_PATH">{{ t.tables }}</a>
+      <Chips v-model="tier" class="tiers unprinted" :label="t.divideBy" :options="toOptions(t.tiers)" />
+      <a :href="TABLES_PATH" class="unprinted">{{ t.tables }}</a>
     </template>
-    <div class="both">
+    <div class="both" :class="{ single: isWall }">
       <DistrictMap
         v-if="drawing && hasOutlines"
         :drawing="drawing"
@@ -69,9 +69,11 @@ const rest = computed(() => listed.value.reduce((left, { open }) => left - open,
         :counts="drawn"
         :named="busiest.map(({ group }) => group)"
       />
-      <Tiles v-else-if="outlines || error" :tier="tier" :counts="drawn" />
-      <div v-else />
-      <table class="table numeric">
+      <template v-else-if="!isWall">
+        <Tiles v-if="outlines || error" :tier="tier" :counts="drawn" />
+        <div v-else />
+      </template>
+      <table v-if="!isWall || !hasOutlines" class="table numeric">
         <thead>
           <tr>
             <th scope="col">{{ t.tiers[listedTier] }}</th>
@@ -151,11 +153,14 @@ table {
 .count {
   font-weight: 700;
 }
-@media (min-width: 60rem) {
+@media print, (min-width: 60rem) {
   .both {
     grid-template: minmax(0, 1fr) / minmax(0, 1fr) 9em;
   }
-  th {
+  .single {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  .both:not(.single) th {
     max-width: 6.5em;
     overflow: hidden;
     text-overflow: ellipsis;

@@ -1,0 +1,31 @@
+import { computed, onScopeDispose } from 'vue'
+import { api } from '../../../api/client'
+import { useCustomQuery } from '../../../api/query'
+import { url } from '../../../api/routes'
+import type { Bulletin } from '../../../api/types'
+import { daysOf, readBulletin } from '../../report/figures'
+import { periodContaining, type DateRange } from '../../report/period'
+
+/** A bulletin counts every group of the district, so it is read by the clock and not after each change. */
+const REFRESH_MS = 5 * 60_000
+const RETRY_MS = 30_000
+
+/** Load the last frozen month, if the district scores its units and did so then. */
+async function loadScoredMonth(): Promise<Bulletin | null> {
+  const { weights, frozen_months: months } = await api.get('/figures/assessment')
+  if (!weights || !months[0]) return null
+  const month = await api.get(url('/figures/bulletin', daysOf(periodContaining('month', months[0]))))
+  return month.weights ? month : null
+}
+
+/** Keep the bulletin of a period, and that of the scored month, up to date. */
+export function readFacts(days: () => DateRange) {
+  const current = readBulletin(days)
+  const scored = useCustomQuery(() => 'scored month', { ask: loadScoredMonth, skipRefreshAll: true })
+  const timer = setInterval(() => {
+    for (const { at, error, refresh } of [current, scored])
+      if (error.value || (at.value && Date.now() - at.value > REFRESH_MS)) void refresh()
+  }, RETRY_MS)
+  onScopeDispose(() => clearInterval(timer))
+  return { bulletin: current.data, scored: scored.data, hasFailed: computed(() => !!current.error.value) }
+}
