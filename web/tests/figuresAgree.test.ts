@@ -69,7 +69,7 @@ test('the cockpit gives each figure its one name, value and counts', async () =>
 test.each(RATES.slice(1))('so does the bulletin for $figure', async ({ reads }) => {
   const page = show(Bulletin)
   const tiles = () => [...page.querySelectorAll('.totals > div')].map(textOf)
-  await waitFor(() => expect(tiles()).toContainEqual(expect.stringContaining(reads.join(''))))
+  await waitFor(() => expect(tiles()).toContainEqual(expect.stringMatching(reads.join('.*'))))
 })
 
 test.each(RATES.slice(1))('and the wall for $figure', async ({ figure, numerator, denominator, reads }) => {

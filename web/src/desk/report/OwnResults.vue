@@ -23,7 +23,7 @@ void readNames()
 <template>
   <Frame :title="t.own">
     <template #tools><PeriodPicker v-model="period" :today="today" /></template>
-    <PageLayout :heading="formatPeriod(period)">
+    <PageLayout :heading="`${t.own} · ${formatPeriod(period)}`">
       <template v-if="own" #meta>
         {{ own.frozen_at ? t.frozenAt(formatDateTime(own.frozen_at)) : t.asOf(formatDateTime(own.at)) }}
       </template>

@@ -99,6 +99,18 @@ function chooseDays() {
   width: auto;
   margin: 0;
 }
+.picker .button {
+  padding: 0 var(--gap-2);
+}
+@media (max-width: 30rem) {
+  .picker {
+    gap: var(--gap-1);
+    padding-top: var(--gap-2);
+  }
+  .picker .input {
+    padding-inline: var(--gap-1);
+  }
+}
 p {
   width: 100%;
 }

@@ -25,16 +25,16 @@ const earlier = computed(() =>
         <dd class="value">
           <CasesLink :days="bulletin">{{ formatCount(bulletin.results.reported) }}</CasesLink>
         </dd>
-        <dd>{{ t.withoutMerged }}</dd>
         <dd v-for="{ name, results } in earlier" :key="name">{{ name }} {{ formatCount(results.reported) }}</dd>
+        <dd>{{ t.withoutMerged }}</dd>
       </div>
       <div v-for="figure in RATES" :key="figure" :title="figureWords.definitions[figure]">
         <dt>{{ figureWords.names[figure] }}</dt>
         <dd class="value">
           <CasesLink :days="bulletin" :filters="{ figure }">{{ formatRate(bulletin.results[figure]) }}</CasesLink>
         </dd>
-        <dd>{{ describeCounts(figure, bulletin.results[figure]) }}</dd>
         <dd v-for="{ name, results } in earlier" :key="name">{{ name }} {{ formatRate(results[figure]) }}</dd>
+        <dd>{{ describeCounts(figure, bulletin.results[figure]) }}</dd>
       </div>
     </dl>
     <p class="soft">

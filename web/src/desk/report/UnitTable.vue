@@ -81,7 +81,9 @@ const casesOf = ({ code }: UnitLine, filters: PartialFilters = {}): PartialFilte
 </template>
 
 <style scoped>
-.units th,
+.units tr > * {
+  vertical-align: baseline;
+}
 .units td {
   padding-left: var(--gap-1);
 }

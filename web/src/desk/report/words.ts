@@ -48,7 +48,7 @@ const zh = {
   howCounted: '计算方法',
   defined: (name: string, definition: string): string => `${name}：${definition}。`,
   unitsHow:
-    '各单位只计这段时间收到、由它主办的诉求。没有主办单位的、当场解决的和对工作人员的投诉不计入单位。不对个人和镇街所辖的村（社区）排名。',
+    '各单位只计这段时间收到、由它主办的诉求。没有主办单位的、当场解决的和对工作人员的投诉不计入单位。解决率和满意率按次计，一件诉求可能有几次回访或评价。不对个人和镇街所辖的村（社区）排名。',
   timedAgain: (n: number): string => `超期后改派的诉求在前后两个单位各算一次，所以按期办结率的基数合计比全区多${n}件。`,
 
   assessment: '考核',
@@ -149,7 +149,7 @@ const en: typeof zh = {
   howCounted: 'How it is counted',
   defined: (name, definition) => `${name}: ${definition}.`,
   unitsHow:
-    'A unit answers for the period’s cases that it leads. Cases without a lead, matters settled on the spot and complaints about staff count for no unit. People and a street’s villages are never ranked.',
+    'A unit answers for the period’s cases that it leads. Cases without a lead, matters settled on the spot and complaints about staff count for no unit. A case can have several return visits or ratings, and each counts. People and a street’s villages are never ranked.',
   timedAgain: n =>
     `A case that changed hands when overdue counts for both units, so the total of “Answered in time” has ${n} more than the district.`,
 
