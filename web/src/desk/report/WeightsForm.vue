@@ -60,8 +60,8 @@ async function send(weights: Weights | null) {
 <style scoped>
 .fields {
   display: grid;
-  align-items: end;
+  align-items: start;
   gap: var(--gap-3);
-  grid-template-columns: repeat(auto-fit, minmax(7rem, 1fr));
+  grid-template-columns: repeat(auto-fit, minmax(12rem, 1fr));
 }
 </style>

@@ -57,7 +57,7 @@ const zh = {
   scoreHow: (n: number): string => `得分为各项比率乘以分值之和。计分的比率中有一项不足${n}件的，不计分、不排名。`,
   setWeights: '设置分值',
   changeWeights: '修改分值',
-  weightsHow: '分值用于所有未锁定的时段，各单位能看到自己的得分和名次。',
+  weightsHow: '请填整数，合计100分。分值用于所有未锁定的时段，各单位能看到自己的得分和名次。',
   offeredHow: '下面是参考分值，可以修改。',
   sum: (n: number): string => `合计${n}分`,
   wrongSum: (n: number): string => `四项分值合计应为100分，现在是${n}分。`,
@@ -160,7 +160,8 @@ const en: typeof zh = {
     `A score is the sum of each rate times its weight. A unit gets none if a weighted rate has under ${n} cases.`,
   setWeights: 'Enter weights',
   changeWeights: 'Change the weights',
-  weightsHow: 'Weights apply to all periods that are not frozen. Each unit sees its own score and rank.',
+  weightsHow:
+    'Enter whole numbers that add up to 100. Weights apply to all periods that are not frozen. Each unit sees its own score and rank.',
   offeredHow: ' These are a suggestion.',
   sum: n => `${n} points in all`,
   wrongSum: n => `The four weights must add up to 100, not ${n}.`,
