@@ -54,8 +54,9 @@ FROM_FIELDS: tuple[tuple[str, Text], ...] = (
     (
         "unfit_template",
         Text(
-            "a mark is incomplete or lacks its end, at or before “{paragraph}”; check the braces",
-            "“{paragraph}”这一段或它前面有标记没写完整，请检查花括号是否成对、结束标记是否还在",
+            "check the marks at or before “{paragraph}”: "
+            "each needs its braces and its end, and a blue one a paragraph of its own",
+            "请检查“{paragraph}”这一段及前面的标记：花括号须成对，结束标记不能少，蓝色标记须单独成段",
         ),
     ),
     (

@@ -209,13 +209,14 @@ def _describe_table(table: UnitTable) -> Fields:
         _describe_results(row.results) | {"名称": row.name, "名次": row.rank, "得分": row.score}
         for row in table.rows
     ]
+    most = max(row["承办量"] for row in rows)
     ranked = [row for row in rows if row["名次"]]
     return {
         "单位": rows,
         "单位数": len(rows),
         "排名数": len(ranked),
         "前列": [row for row in ranked if row["名次"] <= _NAMED],
-        "最多": max(rows, key=lambda row: row["承办量"]),
+        "最多": [row for row in rows if row["承办量"] == most],
         "合计": _describe_results(table.total),
     }
 
@@ -242,5 +243,4 @@ def _describe_overdue(bulletin: Bulletin, table_numbers: Iterator[int]) -> Field
             }
             for row in overdue.rows
         ],
-        "未办结单位": [row.name for row in overdue.rows if row.cases and row.name],
     }

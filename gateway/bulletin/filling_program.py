@@ -31,6 +31,9 @@ _CHART_DATA = re.compile(r"word/embeddings/[^/]*\.xlsx")
 _PROGRAMS = re.compile(r"vbaProject|activeX|embeddings/.*\.(?!xlsx$)\w+$", re.IGNORECASE)
 # Word notes the local file that a document was made from, which is harmless.
 _LOCAL = re.compile(r"file:///[A-Za-z]:|[\w. -]+$")
+_TEXT = re.compile(r"word/(document|header\d*|footer\d*|footnotes)\.xml")
+_MARK = re.compile(r"\{\{[^{}]*\}\}|\{%[^{}]*%\}|\{#[^{}]*#\}")
+_BLOCK_MARK = re.compile(r"\{%(p|tr|tc) ")
 _SAVED_AT = re.compile(rb"<dcterms:(created|modified)\b.*?</dcterms:\1>")
 
 
@@ -43,6 +46,7 @@ def fill(job: Job) -> Filled:
     _check_package(job.template)
     environment = ImmutableSandboxedEnvironment(undefined=StrictUndefined, finalize=_as_text)
     if job.is_trial:
+        _check_marks(_unpack(job.template))
         _check_fields(DocxTemplate(io.BytesIO(job.template)), environment, job.drafts[0].fields)
     documents = []
     for draft in job.drafts:
@@ -71,6 +75,20 @@ def _check_package(content: bytes) -> None:
 def _is_fetched(link: Any) -> bool:
     is_external = link.get("TargetMode") == "External" and not link.get("Type").endswith("/hyperlink")
     return is_external and not _LOCAL.match(link.get("Target"))
+
+
+def _check_marks(parts: Mapping[str, bytes]) -> None:
+    """Check that each mark is whole, and alone if it replaces its paragraph. Raises: UnfitError.
+
+    docxtpl would silently drop the text around such a mark, even across paragraphs.
+    """
+    for name in filter(_TEXT.fullmatch, parts):
+        for paragraph in parse_xml(parts[name]).iter(qn("w:p")):
+            text = paragraph.text.strip()
+            if re.search("[{}]", _MARK.sub("", text)) or (
+                _BLOCK_MARK.search(text) and not _MARK.fullmatch(text)
+            ):
+                raise UnfitError(Fault(cause="syntax", text=text[:_EXCERPT_LENGTH]))
 
 
 def _check_fields(template: DocxTemplate, environment: Any, fields: Mapping[str, Any]) -> None:

@@ -152,7 +152,9 @@ UNFIT = {
     "too large unpacked": (lambda: a_template(parts={"a.bin": bytes(21_000_000)}), "20 MB"),
     "a macro": (lambda: a_template(parts={"word/vbaProject.bin": b"1"}), "宏"),
     "a linked picture": (lambda: a_template(parts={"word/_rels/footer1.xml.rels": LINKED}), "外部文件"),
-    "a lost brace": (lambda: a_template("特将{{ 区名 }"), "“特将{{ 区名 }"),
+    "a lost brace": (lambda: a_template("特将{ 区名 }}"), "“特将{ 区名 }}"),
+    "a paragraph's mark among words": (lambda: a_template("{%p set a = 1 %}特将"), "单独成段"),
+    "a lost end": (lambda: a_template("{% if 有效 %}"), "结束标记"),
     "a field in a rare branch": (lambda: a_template("{% if 有效 == 7 %}{{ 区长 }}{% endif %}"), "“区长”"),
     "a field of a row": (lambda: a_template("{% for a in 类别 %}{{ a.颜色 }}{% endfor %}"), "“颜色”"),
     "only fit for cases": (lambda: a_template("{{ 1 / 有效 }}"), "ZeroDivisionError"),
@@ -168,6 +170,11 @@ def test_an_unfit_template_is_refused_with_its_cause_and_not_stored(cell: Cell, 
     assert code_of(response) == "unfit_template"
     assert cause in response.get_json()["detail"]
     assert cell.get(TEMPLATE, token=cell.token("operator")).get_json() == {"uploaded_at": None}
+
+
+def test_a_lost_brace_does_not_swallow_the_following_paragraphs(cell: Cell) -> None:
+    body = unpack(BUILT_IN.read_bytes())[BODY].replace("现将{{ 时段 }}".encode(), "现将{{ 时段 }".encode())
+    assert "“现将{{ 时段 }全区" in upload(cell, a_template(parts={BODY: body})).get_json()["detail"]
 
 
 def test_a_finished_bulletin_is_not_taken_for_a_template(cell: Cell) -> None:
