@@ -205,7 +205,7 @@ def _describe_units(bulletin: Bulletin, table_numbers: Iterator[int]) -> Fields:
 
 
 def _describe_table(table: UnitTable) -> Fields:
-    rows = [
+    rows: list[Fields] = [
         _describe_results(row.results) | {"名称": row.name, "名次": row.rank, "得分": row.score}
         for row in table.rows
     ]

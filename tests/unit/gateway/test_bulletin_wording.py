@@ -51,4 +51,4 @@ def list_names(value: object) -> set[str]:
 @pytest.mark.parametrize("page", ["bulletin-template.md", "bulletin-template.zh-CN.md"])
 def test_the_manual_lists_every_field_of_the_template(page: str) -> None:
     text = (Path(__file__).parents[3] / "docs" / "user" / page).read_text(encoding="utf-8")
-    assert set(re.findall(r"`(\w+)`", text)) == list_names(build_fields(SCORED))
+    assert set(re.findall(r"\*\*(\w+)\*\*", text)) == list_names(build_fields(SCORED))
