@@ -90,7 +90,7 @@ def test_a_district_without_weights_or_streets_reads_of_neither(cell: Cell) -> N
 
 def test_a_period_without_cases_has_no_table_chart_or_rate(cell: Cell) -> None:
     response = fetch(cell, replace(EMPTY, before=UNSCORED.before))
-    assert "11月，全区未收到群众诉求。上月有效诉求为32件。二、工作要求" in read(response)
+    assert "11月，全区未收到群众诉求。上月有效诉求为32件。【填写" in read(response)
     assert not re.findall("<w:tbl>|<w:drawing>|率", unpack(response.data)[BODY].decode())
 
 
