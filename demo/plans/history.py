@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from chassis import working_time
 from chassis.working_calendar import Calendar
 from contracts.procedures import Procedure, Remedy
+from demo.district.streets import CABLES, OFFICES
 from demo.plans.locations import draw_location, list_grids
 from demo.plans.matters import Matter, Matters, draw
 from demo.plans.moments import Moments
@@ -23,8 +24,8 @@ from services.registry.places.reference_data import ReferenceData
 
 # Above the rows of `last_days.csv`.
 _FIRST_NUMBER = 1000
-# Reports on the day of last year, on that of last month, and on the first of the compared days.
-_IN_YEAR, _IN_MONTH, _COMPARED = 2, 3, (16, 14, 10)
+# Reports on the day of last year and on the first of the compared days.
+_IN_YEAR, _COMPARED = 2, (16, 14, 10)
 # Settled on the spot on each of the compared days.
 _SMALL_COMPARED = 5
 # The compared days begin with the matters that the scripted cases repeat, so that these have not grown.
@@ -64,6 +65,8 @@ _MARGIN = timedelta(minutes=30)
 # Longer than any holiday. A result is not given before a longer gap, since nobody would check it.
 _MAX_GAP = timedelta(days=11)
 
+_LOOP = ("report", "sign", "complete", "check", "satisfied")
+
 Steps = list[tuple[datetime, str]]
 
 
@@ -81,6 +84,10 @@ def plan_history(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
         matter = cases.draw_matter(at, next(steady, None) if at in moments.compared else None)
         steps = courses.draw(matter, at)
         yield from _plan_case(cases.draw_usual(matter, is_closed=steps[-1][1] == "satisfied"), steps)
+    # Last month's bulletin has a table of streets.
+    yield from _plan_case(
+        cases.draw_for_street(), list(zip(sorted(moments.month * 2)[1:], _LOOP, strict=True))
+    )
     for at, text in zip(moments.recent[::2][:_WAVE_CALLS], cycle(_WAVE_TEXTS)):
         call = cases.draw_call(text)
         yield from _plan_case(call, courses.draw(call.matter, at))
@@ -98,7 +105,6 @@ def _choose_step(matter: Matter, name: str) -> str:
 
 def _iter_report_times(moments: Moments) -> Iterator[datetime]:
     yield from [moments.year[0]] * _IN_YEAR
-    yield from [moments.month[0]] * _IN_MONTH
     for at, number in (*zip(moments.compared, _COMPARED, strict=False), *zip(moments.daily, cycle(_DAILY))):
         yield from [at] * number
     yield from moments.recent[1:-_LATEST_MOMENTS:2]
@@ -150,6 +156,12 @@ class _Cases:
     def draw_call(self, text: str) -> SampleCase:
         """Return one of the calls that have grown in number."""
         return self._make_case(replace(self._matters[_WAVE], reports=(text,)), _WAVE_IN, "hotline")
+
+    def draw_for_street(self) -> SampleCase:
+        """Return a matter that a street office leads."""
+        words = {"reports": ("楼前的宽带箱门坏了，一直关不上",), "result": "已联系运营商装好箱门"}
+        matter = replace(self._matters["0206"], code=CABLES, department=OFFICES[0].code, calm="", **words)
+        return self._make_case(matter, "c07", "hotline")
 
     def _make_case(self, matter: Matter, community: str, reporter: str) -> SampleCase:
         grid = next(self._grids[community])

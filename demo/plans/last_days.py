@@ -4,7 +4,8 @@ No street lamp is out near her home: the tour's report of one would be offered a
 
 `last_days.csv` has a row for each case. Its `steps` happen at successive moments, three on a working day;
 `.` lets a moment pass, and `+` joins the steps of one moment. `when` is the number of moments since the last
-step, or the name of an earlier day. `loop` stands for the usual steps, and `day` for the same within one day.
+step, or the name of an earlier day; a `late` case is from last month, and is answered after its limit.
+`loop` stands for the usual steps, and `day` for the same within one day.
 A fault in the reporter's home has the code of their flat as its `building`.
 """
 
@@ -13,6 +14,8 @@ from collections.abc import Iterator
 from datetime import datetime
 from pathlib import Path
 
+from chassis.working_calendar import Calendar
+from chassis.working_time import compute_due
 from demo.plans.locations import Location
 from demo.plans.matters import Matters
 from demo.plans.moments import Moments
@@ -47,7 +50,8 @@ def plan_last_days(moments: Moments, data: ReferenceData) -> Iterator[Turn]:
             score=_SCORES[len(row["text"]) % len(_SCORES)],
         )
         course = _parse_steps(row["steps"], is_public=case.matter.code in BUILT_IN.categories)
-        for at, steps in zip(_choose_times(row["when"], len(course), moments), course, strict=True):
+        due = compute_due(moments.month[0], case.matter.limit, Calendar.of(data.years)).at
+        for at, steps in zip(_choose_times(row["when"], len(course), moments, due), course, strict=True):
             if steps != ".":
                 yield Turn(at, case, tuple(steps.split("+")))
 
@@ -64,7 +68,9 @@ def _parse_steps(steps: str, *, is_public: bool) -> list[str]:
     return steps.split()
 
 
-def _choose_times(when: str, number: int, moments: Moments) -> list[datetime]:
+def _choose_times(when: str, number: int, moments: Moments, due: datetime) -> list[datetime]:
+    if when == "late":
+        return [moments.month[0], moments.month[1], next(at for at in moments.all() if at > due)]
     if when.isdigit():
         return sorted(moments.recent[::-1][int(when) : int(when) + number])
     return {"year": moments.year, "month": moments.month, "weeks": moments.weeks}[when]

@@ -6,7 +6,7 @@ from itertools import count, islice, takewhile
 from random import Random
 from typing import NamedTuple, Self
 
-from chassis.local_time import SHANGHAI, to_local_day
+from chassis.local_time import SHANGHAI, add_months, to_local_day
 from chassis.working_calendar import Calendar
 from demo.plans.slots import DAY
 
@@ -49,13 +49,12 @@ class Moments(NamedTuple):
         daily = sorted(
             _list_moments(day)[0] for day in takewhile(lambda day: day > today - _CHARTED, earlier)
         )
-        # The review opens with yesterday's week, and so with the month of that week's Monday.
-        monday = today - DAY - (today - DAY).weekday() * DAY
         # Early in a month, because a month that has just begun is compared with the same days of another.
-        firsts = [_get_first_of_month(monday, ago) for ago in range(1, _EARLIER_MONTHS + 1)]
+        first = today.replace(day=1)
+        firsts = [add_months(first, -ago) for ago in range(1, _EARLIER_MONTHS + 1)]
         year, weeks, month, *older = (
             _list_moments(next(_iter_working_days(begin, calendar, 1)))
-            for begin in (_get_first_of_month(today, 12), today - 22 * DAY, *firsts)
+            for begin in (add_months(first, -12), today - 22 * DAY, *firsts)
         )
         days = islice(_iter_working_days(today - _COMPARED_SINCE, calendar, 1), _COMPARED)
         compared = [_list_moments(day)[0] for day in days]
@@ -64,11 +63,6 @@ class Moments(NamedTuple):
     def all(self) -> list[datetime]:
         """Return every moment once, in the order of time."""
         return sorted(set[datetime]().union(*self))
-
-
-def _get_first_of_month(day: date, months_ago: int) -> date:
-    year, month = divmod(12 * day.year + day.month - 1 - months_ago, 12)
-    return date(year, month + 1, 1)
 
 
 def _iter_working_days(begin: date, calendar: Calendar, direction: int) -> Iterator[date]:

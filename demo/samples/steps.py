@@ -14,7 +14,7 @@ from demo.samples.orders import find_order_id
 from demo.users import API, Users, needs_confirmation
 
 JSON = dict[str, Any]
-REPORTS = ("report", "describe", "confide", "spot")
+REPORTS = ("report", "describe", "confide", "spot", "ticket")
 _CHANNELS = {"resident": "web", "hotline": "hotline", "clerk": "counter", "worker": "app"}
 _CASE, _ORDER = "/cases/{case}", "/department/orders/{order}"
 # The role, path and fixed fields of each step.
@@ -23,6 +23,7 @@ STEPS: dict[str, tuple[str, str, JSON]] = {
     "describe": ("reporter", "/cases", {}),
     "confide": ("reporter", "/cases", {"confidential": True}),
     "spot": ("worker", "/cases/on-the-spot", {"confirmed": True}),
+    "ticket": ("hotline", "/city-tickets/imports", {"source": "12345热线", "kind": "求助"}),
     "ask": ("dispatcher", f"{_CASE}/question", {"question": "请问一般几点开始响？像是楼里还是楼外传来的？"}),
     "classify": ("dispatcher", f"{_CASE}/classification", {}),
     "refuse": ("dispatcher", f"{_CASE}/refusal", {"reason": "in_court", "channel": "court"}),
@@ -77,6 +78,12 @@ class TurnTaker:
         role, path, fixed = STEPS[step]
         token = self._users.token(self._case.login(self._case.reporter if role == "reporter" else role))
         post = partial(self._users.client.post, token=token, key=f"first:{key}")
+        if step == "ticket":
+            case, number = self._case, f"RX{self._turn.at:%Y%m%d}{1000 + self._case.number}"
+            row = {"number": number, "text": case.text, "place": case.grid, "address": case.location.address}
+            post(f"{API}{path}", {"tickets": [fixed | row]})
+            found = self._users.client.get(f"{API}/city-tickets", token=token)["items"]
+            return next(str(each["case_id"]) for each in found if each["ticket"] == number)
         if step in REPORTS:
             report = fixed | self._build_report(step)
             receipt = post(f"{API}{path}", report)

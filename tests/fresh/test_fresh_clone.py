@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import pytest
 import requests
 
+from chassis.local_time import add_months, to_local_day
 from chassis.working_calendar import Calendar
 from contracts.limits import EXCERPT_CHARACTERS
 from demo.plans.history import plan_history
@@ -158,6 +159,19 @@ def test_a_killed_up_is_continued_without_losing_or_repeating_a_case(
     assert {path: len(items(path)) for path in lists} == lists
     assert items("/desks/todos")
     assert any(each["picture"] for each in items("/nearby"))
+
+
+def test_last_month_s_bulletin_has_no_empty_section(
+    started: tuple[Path, float, str], interrupted: Interruption
+) -> None:
+    until = to_local_day(interrupted.plan_began).replace(day=1)
+    get = _signed_in(started[0], "inspector")
+    bulletin = get(f"/figures/bulletin?since={add_months(until, -1)}&until={until}")
+    lists = ("sources", "ticket_sources", "ticket_kinds", "categories", "estates", "villages", "problems")
+    sections = {name: bulletin[name] for name in lists} | {"overdue": bulletin["overdue"]["rows"]}
+    sections |= {name: bulletin["units"][name]["rows"] for name in ("bureaus", "streets")}
+    sections["before"] = bulletin["before"]["results"]["reported"]
+    assert [name for name, content in sections.items() if not content] == []
 
 
 def test_up_twice_starts_nothing_twice(started: tuple[Path, float, str]) -> None:

@@ -10,7 +10,7 @@ from statistics import mean
 import pytest
 
 from chassis import working_time
-from chassis.local_time import to_local_day
+from chassis.local_time import add_months, to_local_day
 from chassis.working_calendar import Calendar
 from demo.plans.history import plan_history
 from demo.plans.last_days import plan_last_days
@@ -103,9 +103,31 @@ def test_on_any_day_a_newcomer_waits_for_a_limited_number_of_steps(now: datetime
 
 
 @pytest.mark.parametrize(("day", "month"), [(1, 11), (4, 11), (5, 12), (31, 12)])
-def test_the_month_that_the_review_opens_has_an_earlier_one_to_compare(day: int, month: int) -> None:
+def test_the_month_that_a_report_opens_with_has_an_earlier_one_to_compare(day: int, month: int) -> None:
     turns = turns_before(datetime(2027, 1, day, tzinfo=UTC))
     assert any(turn.at.month == month and turn.at.day < 5 for turn in turns if turn.steps[0] in REPORTS)
+
+
+@ON_ANY_DAY
+def test_on_any_day_last_month_has_something_for_each_section_of_its_bulletin(now: datetime) -> None:
+    month = add_months(to_local_day(now).replace(day=1), -1)
+    cases = [
+        turns for turns in group_by_case(turns_before(now)) if turns[0].at.date().replace(day=1) == month
+    ]
+    assert any(turns[0].steps[0] == "ticket" for turns in cases)
+    assert {"ZJJ", "YLJD"} <= {turns[0].case.matter.department for turns in cases}
+    assert (
+        max(
+            Counter(turns[0].case.matter.code for turns in cases if "四矿小区" in turns[0].case.text).values()
+        )
+        >= 3
+    )
+    assert any(
+        turn.at > working_time.compute_due(turns[0].at, turn.case.matter.limit, CALENDAR).at
+        for turns in cases
+        for turn in turns
+        if "complete" in turn.steps
+    )
 
 
 def test_nobody_approves_their_own_work() -> None:
