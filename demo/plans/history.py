@@ -31,7 +31,7 @@ _SMALL_COMPARED = 5
 # The compared days begin with the matters that the scripted cases repeat, so that these have not grown.
 _STEADY = ("0101", "0202", "0205", "0305", "0206", "0101", "0202", "0102", "0101", "0506")
 # In each older month, all settled on the spot: those take a single moment.
-_IN_OLDER = 4
+_IN_OLDER = 3
 # Reports at one moment; the latest have most of the open cases.
 _DAILY, _LATEST_MOMENTS = (2, 1, 3, 2, 1, 2, 2), 12
 # What has grown: calls from one community, whose property company is pulling out.

@@ -18,7 +18,7 @@ _MARGIN = timedelta(minutes=10)
 _RECENT = 27
 # The cockpit's chart has thirty days.
 _CHARTED = 30 * DAY
-_EARLIER_MONTHS = 4
+_EARLIER_MONTHS = 5
 # The cockpit compares with the thirty days before; five working days from this one on stand for them.
 _COMPARED_SINCE, _COMPARED = 41 * DAY, 5
 

@@ -22,6 +22,8 @@ OUTSIDERS = ("resident", "worker-c01-g01", "clerk-c01", "committee-c01", "office
 PAGE = {"limit": 100}
 HOME = f"{THEIRS}-s01-d5-h501"
 QUERY = {
+    "/figures/bulletin": {"since": "2026-01-01", "until": "2026-02-01"},
+    "/figures/own": {"since": "2026-01-01", "until": "2026-02-01"},
     "/figures/bulletin.docx": {"since": "2026-01-01", "until": "2026-02-01"},
     "/figures/bulletin.xlsx": {"since": "2026-01-01", "until": "2026-02-01"},
     "/figures/procedures": {"since": "2026-01-01", "until": "2026-02-01"},

@@ -17,10 +17,15 @@ import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
+from chassis.local_time import add_months
 from chassis.principal import Principal
+from contracts.intake.bulletin import GetBulletin
 from contracts.intake.queries import GetFigures, RankCommunities
 from contracts.intake.table import GetTablePage
 from contracts.vocabulary import Role
+from gateway.bulletin.document import write_document
+from gateway.bulletin.templates import BUILT_IN
+from services.intake.bulletin.queries import get_bulletin
 from services.intake.figures import queries
 from services.intake.figures.formulas import Figure
 from services.intake.figures.tally import COUNTERS, Scope
@@ -53,6 +58,15 @@ FROM (SELECT *, CAST(substr(number, 7) AS bigint) AS i FROM cases WHERE number L
 JOIN (SELECT code, department, row_number() OVER (ORDER BY code) - 1 AS n FROM categories) AS k
     ON k.n = i * 17 % (SELECT count(*) FROM categories)
 """
+# Every second case names an estate, and every third belongs to a recurring problem.
+_GROUPINGS = (
+    "INSERT INTO case_estate SELECT case_id, md5(grid), grid FROM cases WHERE number ~ '[02468]$'",
+    """
+    INSERT INTO recurring_problem (problem_id, place, case_ids, pinned, decisions)
+    SELECT gen_random_uuid(), '', jsonb_agg(case_id), '[]', '[]' FROM cases WHERE number ~ '[123]$'
+    GROUP BY grid, right(number, 2)
+    """,
+)
 _VALUES = {
     "headline": "(i % 5 < 4)::int",
     "headline_closed": "(i % 5 < 4 AND i % 33 > 0)::int",
@@ -79,7 +93,7 @@ _GROUPS = {
     Scope.DEPARTMENT: "department",
     Scope.CATEGORY: "category",
 }
-_TABLES = "cases, figure_case, figure_sum, figure_month"
+_TABLES = "cases, figure_case, figure_sum, figure_month, case_estate, recurring_problem"
 
 
 class FigureLatency(msgspec.Struct, frozen=True, kw_only=True):
@@ -93,7 +107,7 @@ class FigureLatency(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FigureResults(msgspec.Struct, frozen=True, kw_only=True):
-    """The measured response times of intake's queries."""
+    """The measured response times of intake's queries, and of a month's bulletin with its Word file."""
 
     cases: int
     connections: int
@@ -101,6 +115,8 @@ class FigureResults(msgspec.Struct, frozen=True, kw_only=True):
     load_seconds: float
     latencies: tuple[FigureLatency, ...]
     worst_p95_ms: float
+    bulletin_facts_s: float
+    bulletin_s: float
 
 
 def measure(
@@ -110,6 +126,7 @@ def measure(
     began = time.monotonic()
     load(url, cases)
     loaded = time.monotonic() - began
+    facts_s, bulletin_s = _time_bulletin(url)
     spent: dict[str, list[float]] = {}
     with ProcessPoolExecutor(connections, mp_context=multiprocessing.get_context("spawn")) as clients:
         for found in clients.map(
@@ -125,7 +142,21 @@ def measure(
         load_seconds=round(loaded, 1),
         latencies=latencies,
         worst_p95_ms=max(each.p95_ms for each in latencies),
+        bulletin_facts_s=round(facts_s, 2),
+        bulletin_s=round(bulletin_s, 2),
     )
+
+
+def _time_bulletin(url: str) -> tuple[float, float]:
+    """Return the seconds until the last month's facts are read, and until its Word file is written."""
+    month = GetBulletin(since=add_months(BEGIN, 11), until=add_months(BEGIN, 12))
+    with closing(Database(url, source="intake", pool_size=1)) as database:
+        began = time.perf_counter()
+        found = get_bulletin(database, _INSPECTOR, month)
+        read = time.perf_counter()
+    assert found.estates and found.problems and found.overdue.rows, "no section may be left out"  # noqa: PT018
+    write_document(found, BUILT_IN.read_bytes())
+    return read - began, time.perf_counter() - began
 
 
 def load(url: str, cases: int) -> None:
@@ -138,7 +169,7 @@ def load(url: str, cases: int) -> None:
         given = {"cases": cases, "begin": BEGIN.isoformat(), "days": DAYS}
         connection.execute(sa.text(_CASES), given)
         connection.execute(sa.text(_TALLIES.format(counters=counters, values=values)))
-        for statement in list_summing_statements():
+        for statement in (*list_summing_statements(), *_GROUPINGS):
             connection.execute(sa.text(statement))
     with (
         closing(Database(url, timeout_s=_TIMEOUT_S)) as fresh,
@@ -193,7 +224,7 @@ def _query_figure_cases(database: Database, random: Random, period: Any) -> None
 
 
 _QUESTIONS: tuple[tuple[str, Any], ...] = (
-    *((f"figures by {scope}", _make_figures_query(scope)) for scope in Scope),
+    *((f"figures by {scope}", _make_figures_query(scope)) for scope in Scope if scope is not Scope.UNIT),
     ("ranking", _query_ranking),
     ("cases behind a figure", _query_figure_cases),
 )

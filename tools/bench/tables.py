@@ -178,3 +178,5 @@ def print_figures(found: figures_bench.FigureResults) -> None:
     ]
     title = f"Milliseconds, {found.connections} connections, {found.cases:,} cases"
     Display().table(title, ("query", "number", "p50", "p95", "p99"), rows)
+    times = [(f"{found.bulletin_facts_s}", f"{found.bulletin_s}")]
+    Display().table("Seconds for a month's bulletin", ("its facts", "with the Word file"), times)

@@ -96,7 +96,11 @@ def _read_bulletin(reading: Reading) -> Bulletin:
         ComparedPeriod(**each._asdict(), results=_read_district(reading, each))
         for each in find_compared(period, today=to_local_day(reading.now))
     )
-    results, weights, of_units = _read_district(reading), load_weights(connection), reading.count(Scope.UNIT)
+    results, weights, of_units = (
+        _read_district(reading),
+        load_weights(connection),
+        reading.load_counters(Scope.UNIT),
+    )
     groups = read_groups(reading, Period(before.since, before.until))
     return Bulletin(
         **period._asdict(),
@@ -119,12 +123,12 @@ def _read_bulletin(reading: Reading) -> Bulletin:
 
 
 def _read_district(reading: Reading, period: Period | None = None) -> Results:
-    return compute_results(reading.count(Scope.DISTRICT, period).get(WHOLE_DISTRICT, {}))
+    return compute_results(reading.load_counters(Scope.DISTRICT, period).get(WHOLE_DISTRICT, {}))
 
 
 def _read_current_units(reading: Reading) -> Units:
     weights = load_weights(reading.connection)
-    return read_units(reading, reading.count(Scope.UNIT), _read_district(reading), weights)
+    return read_units(reading, reading.load_counters(Scope.UNIT), _read_district(reading), weights)
 
 
 def _list_changes(reading: Reading, stored: Bulletin) -> tuple[ChangedResults, ...]:

@@ -35,6 +35,6 @@ class Reading(NamedTuple):
         """Return the name of a place or a department; the rest has none."""
         return "" if code in {None, NO_PLACE} else self.names.get(code or "", code or "")
 
-    def count(self, scope: Scope, period: Period | None = None) -> dict[str, dict[str, int]]:
+    def load_counters(self, scope: Scope, period: Period | None = None) -> dict[str, dict[str, int]]:
         """Return the counters of each group, for the bulletin's period or another."""
         return load_counters(self.connection, scope, period or self.period, self.places, now=self.now)

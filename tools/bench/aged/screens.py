@@ -41,7 +41,7 @@ def _list_plain_requests(today: date) -> Iterator[ListRequest]:
             logins = _LOGINS if item["get"]["security"] else _LOGINS[:1]
             yield from (ListRequest(login=login, path=path.removeprefix(API)) for login in logins)
     year = f"since={today - timedelta(days=364)}&until={today}"
-    for page in ("", "/ranking", "/grids", "/procedures", "/review", "/workload"):
+    for page in ("", "/ranking", "/grids", "/procedures", "/bulletin", "/workload"):
         yield ListRequest(login="inspector", path=f"/figures{page}?{year}")
 
 
