@@ -28,7 +28,7 @@ from contracts.intake.views.exports import ExportChunk, ExportView, ReportedSinc
 from contracts.intake.views.figures import Figures, LogHead, LogLeaves, Overview, Ranking, Workload
 from contracts.intake.views.nearby import MatterFollowing, PublicCategories, PublicMatters
 from contracts.intake.views.notes import EarlierCases, Notes, ReadyReplies
-from contracts.intake.views.review import CaseTotals, FigureRows, PeriodReview, ProcedureCounts, StepActors
+from contracts.intake.views.review import CaseTotals, FigureRows, ProcedureCounts, StepActors
 from contracts.limits import (
     MAX_TEXT_LENGTH,
     Code,
@@ -428,17 +428,6 @@ class GetProcedureCounts(IntakeQuery[ProcedureCounts]):
     since: date
     until: date
     community: Code | None = None
-
-
-class ReviewPeriod(IntakeQuery[PeriodReview]):
-    """How the district and each category, community and department did with the cases of a period.
-
-    The period is at most a year long.
-    """
-
-    method: ClassVar[str] = "review_period"
-    since: Annotated[date, described("The first day of reporting.")]
-    until: Annotated[date, described("The day after the last.")]
 
 
 class CountReportedCases(IntakeQuery[CaseTotals]):

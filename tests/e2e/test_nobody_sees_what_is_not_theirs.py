@@ -27,7 +27,6 @@ QUERY = {
     "/figures/bulletin.docx": {"since": "2026-01-01", "until": "2026-02-01"},
     "/figures/bulletin.xlsx": {"since": "2026-01-01", "until": "2026-02-01"},
     "/figures/procedures": {"since": "2026-01-01", "until": "2026-02-01"},
-    "/figures/review": {"since": "2026-01-01", "until": "2026-02-01"},
     "/hot-places": {"since": "2012-01-01", "until": "2100-01-01"},
     "/hot-places/cases": {"place": "c02", "since": "2012-01-01", "until": "2100-01-01"},
     "/homes": {"place": THEIRS},

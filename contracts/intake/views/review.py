@@ -1,6 +1,5 @@
 """Views for those who check the district's work: its head, an auditor, the public."""
 
-from datetime import date, datetime
 from enum import StrEnum
 from uuid import UUID
 
@@ -12,27 +11,6 @@ class Share(msgspec.Struct, frozen=True, kw_only=True):
 
     numerator: int
     denominator: int
-
-
-class ReviewedGroup(msgspec.Struct, frozen=True, kw_only=True):
-    """How a group did with the cases of a period. `scope` and `group` are as in `GET /figures`.
-
-    `reported` leaves out merged and cancelled cases. Only a department has `returns`: the share of the cases
-    offered to it that it returned. `households` are the different homes that reported, those of merged
-    reports included; a report whose home and reporter are unknown counts as one. `satisfaction` counts return
-    visits, and `overall_satisfaction` also the ratings of merged reports.
-    """
-
-    scope: str
-    group: str
-    reported: int
-    on_time: Share
-    rework: Share
-    satisfaction: Share
-    returns: Share | None = None
-    households: int | msgspec.UnsetType = msgspec.UNSET
-    completion: Share | msgspec.UnsetType = msgspec.UNSET
-    overall_satisfaction: Share | msgspec.UnsetType = msgspec.UNSET
 
 
 class Way(StrEnum):
@@ -58,20 +36,6 @@ class WayFigures(msgspec.Struct, frozen=True, kw_only=True):
     answering: MedianTime
     on_time: Share
     satisfaction: Share
-
-
-class PeriodReview(msgspec.Struct, frozen=True, kw_only=True):
-    """How the district and its categories, communities and departments did in a period.
-
-    The figures use the results that are known at the time `at`. Only a district that has or had streets has
-    `ways`.
-    """
-
-    since: date
-    until: date
-    at: datetime
-    groups: tuple[ReviewedGroup, ...]
-    ways: tuple[WayFigures, ...] = ()
 
 
 class CaseTotals(msgspec.Struct, frozen=True, kw_only=True):

@@ -1,23 +1,22 @@
-"""What the Monday meeting and an auditor read."""
+"""What supervisors and auditors read."""
 
 from uuid import UUID
 
 from flask import Response
 from msgspec.structs import replace
 
-from contracts.intake.queries import GetProcedureCounts, ListStepActors, ReviewPeriod
+from contracts.intake.queries import GetProcedureCounts, ListStepActors
 from contracts.intake.views.review import StepActors
 from contracts.vocabulary import Role
-from gateway.app_services import YEAR_TIMEOUT_S, send_query
-from gateway.auth.access import DISTRICT, only
+from gateway.app_services import send_query
+from gateway.auth.access import only
 from gateway.http.responses import answer
 from gateway.routes.common import CASE
 from gateway.routes.intake.notes import fetch_display_names
 from gateway.routing.routes import Routes
 
-routes = Routes("review", "The review of a period, and who acted on a case.")
+routes = Routes("review", "The counts of procedures, and who acted on a case.")
 
-routes.query("/figures/review", ReviewPeriod, DISTRICT, problems=("invalid",), timeout_s=YEAR_TIMEOUT_S)
 routes.query(
     "/figures/procedures",
     GetProcedureCounts,

@@ -1,21 +1,11 @@
-"""The period of a bulletin, and those that it is compared with. Pure."""
+"""The periods that a bulletin is compared with. Pure."""
 
 from datetime import date, timedelta
 
 from chassis.local_time import add_months
-from chassis.refusal import Invalid
 from services.intake.figures.reads import Period
 
-MAX_DAYS = 366
 _WEEK = timedelta(weeks=1)
-_YEARS = range(2000, 3000)
-
-
-def parse_period(since: date, until: date) -> Period:
-    """Return a period of one day to a year. Raises: Invalid."""
-    if not 0 < (until - since).days <= MAX_DAYS or since.year not in _YEARS:
-        raise Invalid(f"the period must end after it begins, within {MAX_DAYS} days", field="until")
-    return Period(since, until)
 
 
 def count_months(period: Period) -> int:

@@ -22,7 +22,7 @@ from contracts.intake.views.bulletin import (
 from contracts.procedures import GUIDANCE_CENTRE
 from services.intake.bulletin.case_numbers import drop_private
 from services.intake.bulletin.hot_issues import read_hot_issues
-from services.intake.bulletin.periods import count_months, find_compared, parse_period
+from services.intake.bulletin.periods import count_months, find_compared
 from services.intake.bulletin.reading import Reading
 from services.intake.bulletin.repository import FrozenMonth, FrozenMonths, list_frozen_months, load_weights
 from services.intake.bulletin.scores import compute_results, list_rows
@@ -30,7 +30,7 @@ from services.intake.bulletin.units import read_overdue, read_units
 from services.intake.bulletin.volumes import read_groups, read_inflow
 from services.intake.figures.groups import get_own_unit
 from services.intake.figures.queries import MINIMUM_VOLUME
-from services.intake.figures.reads import Period
+from services.intake.figures.reads import Period, parse_period
 from services.intake.figures.tally import WHOLE_DISTRICT, Scope
 from services.intake.figures.ways import compare_ways
 from services.intake.reference.repository import find_district_code

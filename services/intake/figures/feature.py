@@ -3,7 +3,7 @@
 from chassis.data.engine import Database
 from chassis.features import AfterChanges, Every, Feature, NoOpenMatters, impersonal, kept
 from services.intake import metrics
-from services.intake.figures import merged_misses, procedures, queries, review, rows
+from services.intake.figures import merged_misses, procedures, queries, rows
 from services.intake.figures.held import OldestTransaction
 from services.intake.figures.moved_buildings import MovedBuildings
 from services.intake.figures.projection import project_all
@@ -17,7 +17,7 @@ def _show_held_figures(database: Database) -> None:
 
 
 FIGURES = Feature(
-    queries=(*queries.QUERIES, *review.QUERIES, *procedures.QUERIES, *rows.QUERIES),
+    queries=(*queries.QUERIES, *procedures.QUERIES, *rows.QUERIES),
     timers=(
         AfterChanges("carry_missed_limits", merged_misses.carry_over_misses, seconds=10.0),
         AfterChanges("project_figures", project_all, seconds=1.0, max_interval_s=5.0),

@@ -9,14 +9,14 @@ from services.intake.case.model.tables import cases
 from services.intake.case.store.merged import HOUSEHOLD
 from services.intake.figures import models as figures
 from services.intake.figures.reads import IS_IN_PERIOD, UNCLASSIFIED, Period
-from services.intake.figures.tally import NO_PLACE, WHOLE_DISTRICT, Scope
+from services.intake.figures.tally import NO_PLACE, Scope
 from services.intake.reference.regrouping import Regrouping
 
 
 def _select_counts(places: Regrouping) -> Query:
     """Select the number of households by scope and group, for the days from `since` up to `until`.
 
-    A merged report counts in its own community, and for the category and the lead of its main case.
+    A merged report counts in its own community, and for the category of its main case.
     """
     c, figure, main = cases.c, figures.cases.c, figures.cases.alias("main")
     community = places.build_community(figure.grid, figure.community).label("community")
@@ -29,17 +29,15 @@ def _select_counts(places: Regrouping) -> Query:
     above = sa.select(first.c.household, first.c.community, c.case_id, c.master_id)
     reports = first.union_all(above.join_from(first, cases, c.case_id == first.c.master_id))
     codes = {
-        Scope.DISTRICT: inline(WHOLE_DISTRICT),
         Scope.COMMUNITY: reports.c.community,
         Scope.CATEGORY: sa.func.coalesce(main.c.category, inline(UNCLASSIFIED)),
-        Scope.DEPARTMENT: main.c.department,
     }
     rows = (sa.select(inline(scope).label("scope"), code.label("code")) for scope, code in codes.items())
     groups = sa.union_all(*(each.correlate(reports, main) for each in rows)).lateral("groups")
     return (
         sa.select(groups, sa.func.count(reports.c.household.collate("C").distinct()))
         .select_from(reports.join(main, main.c.case_id == reports.c.main_id).join(groups, sa.true()))
-        .where(reports.c.master_id.is_(None), groups.c.code.is_not(None))
+        .where(reports.c.master_id.is_(None))
         .where(text_at(main.c.tally, "state") != inline(State.CANCELLED))
         .group_by(groups.c.scope, groups.c.code)
     )
@@ -48,7 +46,7 @@ def _select_counts(places: Regrouping) -> Query:
 def count_households(
     connection: Connection, period: Period, places: Regrouping
 ) -> dict[Scope, dict[str, int]]:
-    """Return how many different households reported in a period, by scope and group."""
+    """Return how many different households reported in a period, by community and by category."""
     found: dict[Scope, dict[str, int]] = {scope: {} for scope in Scope}
     for scope, group, number in connection.execute(_select_counts(places), period._asdict()):
         if (scope, group) != (Scope.COMMUNITY, NO_PLACE):

@@ -18,7 +18,7 @@ from contracts.procedures import AGREEMENTS, CENTRE, Finding, Procedure
 from services.intake.case.model.expressions import IS_CONFIDENTIAL, PROCEDURE, has_flag
 from services.intake.case.model.states import State
 from services.intake.case.model.tables import cases
-from services.intake.figures.review import check_period
+from services.intake.figures.reads import parse_period
 from services.intake.reference.regrouping import load_regrouping
 from services.visibility import get_visibility
 
@@ -84,8 +84,7 @@ def get_procedure_counts(
     visibility, community = get_visibility(principal), query.community
     if not (visibility.district or (community is not None and community == visibility.community)):
         raise Forbidden
-    check_period(query.since, query.until)
-    since, until = get_day_start(query.since), get_day_start(query.until)
+    since, until = map(get_day_start, parse_period(query.since, query.until))
     with database.reading() as connection:
         is_there = None if community is None else load_regrouping(connection).counts_for(c.case_id, community)
         counted = _select_counts(_select_matters(since=since, until=until, is_there=is_there))

@@ -11,6 +11,7 @@ from sqlalchemy import Connection
 
 from chassis.data.sql import Condition, Expression, Query, equals_any, has_key, inline
 from chassis.principal import COMMUNITY_WORK
+from chassis.refusal import Invalid
 from services.intake.figures import merged_ratings, models
 from services.intake.figures.formulas import ADDED, OVERDUE, Formula
 from services.intake.figures.groups import build_group, get_unit
@@ -61,6 +62,7 @@ SELECT code, parent FROM places WHERE tier = 'grid' AND (
     AND EXISTS (SELECT FROM figure_sum WHERE scope = 'grid' AND grp = code AND day >= :since AND day < :until)
 ) ORDER BY code
 """)
+_MAX_DAYS, _YEARS = 366, range(2000, 3000)
 _MIN_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
 
 
@@ -86,6 +88,13 @@ class Period(NamedTuple):
             return (self.until, self.until)
         first, last = _round_to_month(self.since), _round_to_month(self.until)
         return (first, last) if first < last else (self.until, self.until)
+
+
+def parse_period(since: date, until: date) -> Period:
+    """Return a period of one day to a year. Raises: Invalid."""
+    if not 0 < (until - since).days <= _MAX_DAYS or since.year not in _YEARS:
+        raise Invalid(f"the period must end after it begins, within {_MAX_DAYS} days", field="until")
+    return Period(since, until)
 
 
 def _round_to_month(day: date) -> date:

@@ -72,8 +72,8 @@ def answer(desk, login, case):
 
 def compare(desk, since):
     project_all(desk.cell.databases["intake"])
-    review = desk.get(DISPATCHER, f"/figures/review?since={since}&until={today(desk) + timedelta(days=1)}")
-    return {each.pop("way"): each for each in review["ways"]}
+    found = desk.get(DISPATCHER, f"/figures/bulletin?since={since}&until={today(desk) + timedelta(days=1)}")
+    return {each.pop("way"): each for each in found["ways"]}
 
 
 def draft(desk, **body):

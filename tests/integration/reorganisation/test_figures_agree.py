@@ -12,6 +12,7 @@ from chassis.crypto.signing import SigningKey
 from chassis.data.sql import execute_unprepared
 from chassis.local_time import get_day_start
 from contracts.intake import queries
+from contracts.intake.bulletin import GetBulletin
 from contracts.intake.commands.cases import ArchiveCase, CorrectPlace, SettleOnSpot
 from contracts.intake.table import GetTablePage
 from contracts.vocabulary import Building, ChosenPlace, Name
@@ -154,8 +155,8 @@ def test_the_cockpit_the_review_the_public_site_and_the_verifier_agree(town, tmp
                 == number
             )
 
-    review = town.ask(queries.ReviewPeriod(**days), "dispatcher").groups
-    assert {each.group: each.reported for each in review if each.scope == "community"} == done + still_open
+    communities = town.ask(GetBulletin(**days), "dispatcher").communities
+    assert {each.code: each.reported for each in communities} == done + still_open
     rows = town.ask(queries.ListFigureRows(**days))
     assert Counter(filter(None, (row[rows.columns.index("community")] for row in rows.rows))) == done
     assert {each.group for each in town.ask(queries.GetOverview(), "dispatcher").completion} == right.keys()

@@ -5,15 +5,16 @@ from datetime import date
 import pytest
 
 from chassis.context import Context
-from contracts.intake.queries import CountReportedCases, GetFigures, GetOverview, GetWorkload, ReviewPeriod
+from contracts.intake.queries import CountReportedCases, GetFigures, GetOverview, GetWorkload
 from contracts.intake.views.figures import FigureView
 from contracts.vocabulary import Kind
-from gateway.site.rates import MAIN_RATES, split_valid_reports
+from gateway.site.rates import split_valid_reports
+from services.intake.bulletin.scores import RATES
 from services.intake.case.queries.workload import get_workload
 from services.intake.figures.queries import get_figures
-from services.intake.figures.review import review_period
 from services.intake.figures.rows import count_reported_cases
 from services.intake.overview.queries import get_overview
+from tests.integration.intake.bulletin.reading import read_bulletin
 from tests.integration.intake.district import (
     DISPATCHER,
     NEIGHBOUR,
@@ -54,17 +55,22 @@ def read_public(intake: Intake, period: dict[str, date], scope: str) -> dict[str
     return {each.group: each.figures for each in found.groups}
 
 
-def test_every_group_has_the_same_figures_in_the_report_and_in_public(
+def test_every_group_has_the_same_figures_in_the_bulletin_and_in_public(
     intake: Intake, period: dict[str, date]
 ) -> None:
-    groups = review_period(intake.database, DISPATCHER, ReviewPeriod(**period)).groups
-    assert {each.scope for each in groups} == {"district", "community", "department", "category"}
-    for group in (each for each in groups if each.group != "-"):
-        public = read_public(intake, period, group.scope)[group.group]
-        assert sum(split_valid_reports(public).values()) == group.reported, group
-        for rate in (each for each in public if each.figure in (*MAIN_RATES, "rework")):
-            share = getattr(group, rate.figure)
-            assert (rate.numerator, rate.denominator) == (share.numerator, share.denominator), group
+    bulletin = read_bulletin(intake, period["since"], period["until"])
+    for scope, groups in (("category", bulletin.categories), ("community", bulletin.communities)):
+        public = read_public(intake, period, scope)
+        for each in (each for each in groups if each.code != "-"):
+            assert sum(split_valid_reports(public[each.code]).values()) == each.reported, each
+    public = read_public(intake, period, "district") | read_public(intake, period, "department")
+    shown = {"*": bulletin.results} | {each.code: each.results for each in bulletin.units.bureaus.rows}
+    assert shown.keys() == public.keys()
+    for code, results in shown.items():
+        assert sum(split_valid_reports(public[code]).values()) == results.reported
+        for rate in (each for each in public[code] if each.figure in RATES):
+            share = getattr(results, rate.figure)
+            assert (rate.numerator, rate.denominator) == (share.numerator, share.denominator), code
 
 
 def test_each_count_of_reports_is_a_part_of_the_one_before(intake: Intake, period: dict[str, date]) -> None:

@@ -17,7 +17,7 @@ from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden, Invalid, NotFound
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderRecalled, WorkOrderSigned
-from contracts.intake.queries import GetFigures, ListLogLeaves, RankCommunities, ReviewPeriod
+from contracts.intake.queries import GetFigures, ListLogLeaves, RankCommunities
 from contracts.intake.table import GetTablePage
 from contracts.intake.views.figures import Figures
 from ops.servers.postgres import PostgresServer
@@ -26,9 +26,9 @@ from services.intake.archive.keeping import append_all_seals, append_seals
 from services.intake.figures import merged_misses, projection, queries
 from services.intake.figures.held import OldestTransaction
 from services.intake.figures.reads import Period
-from services.intake.figures.review import review_period
 from services.intake.publication.writing import NotReadyError, publish
 from services.intake.table.queries import get_table_page
+from tests.integration.intake.bulletin.reading import read_bulletin
 from tests.integration.intake.district import (
     CLERK,
     DISPATCHER,
@@ -233,10 +233,11 @@ def test_merged_reports_count_as_households_of_their_own_community(intake: Intak
     main = reported(intake)
     for by, grid in ((RESIDENT, "c01-g01"), (somebody("resident"), "c02-g01")):
         intake.ask((a_merging(reported(intake, by, grid=grid, category=None), main), DISPATCHER))
-    projection.project_all(intake.database)
-    groups = review_period(intake.database, DISPATCHER, ReviewPeriod(**PERIOD._asdict())).groups
-    counts = {each.group: (each.reported, each.households) for each in groups}
-    assert counts == {"*": (1, 2), "0202": (1, 2), "CGJ": (1, 2), "c01": (1, 1), "c02": (0, 1)}
+    bulletin = read_bulletin(intake, *PERIOD)
+    counts = {
+        each.code: (each.reported, each.households) for each in (*bulletin.categories, *bulletin.communities)
+    }
+    assert counts == {"0202": (1, 2), "c01": (1, 1), "c02": (0, 1)}
 
 
 def test_whole_months_count_what_their_days_do(intake: Intake) -> None:

@@ -13,14 +13,14 @@ from msgspec.structs import replace
 from qiaotou_verifier.check import verify
 
 from contracts.dispatch.events import WorkOrderOffered
-from contracts.intake.queries import GetOverview, GetWorkload, RankCommunities, ReviewPeriod
+from contracts.intake.queries import GetOverview, GetWorkload, RankCommunities
 from contracts.intake.table import GetTablePage
 from contracts.registry.events import UNKNOWN_PLACE, Tier
 from services.intake.case.queries.workload import get_workload
 from services.intake.figures.queries import get_ranking
-from services.intake.figures.review import review_period
 from services.intake.overview.queries import get_overview
 from services.intake.table.queries import get_table_page
+from tests.integration.intake.bulletin.reading import read_bulletin
 from tests.integration.intake.district import (
     DISPATCHER,
     WORKER,
@@ -120,8 +120,7 @@ def test_the_rows_of_every_table_add_up_to_the_district_and_open_their_cases(tow
 
 
 def assert_screens_add_up(intake, total):
-    review = review_period(intake.database, DISPATCHER, ReviewPeriod(**DAYS)).groups
-    assert sum(each.reported for each in review if each.scope == "community") == total
+    assert sum(each.reported for each in read_bulletin(intake, **DAYS).communities) == total
     work = get_workload(intake.database, DISPATCHER, GetWorkload(**DAYS)).communities
     assert sum(each.reported for each in work) == total
     for each in work:

@@ -8,17 +8,15 @@ import pytest
 import sqlalchemy as sa
 from qiaotou_verifier.check import verify
 
-from contracts.intake.queries import ReviewPeriod
 from services.intake.figures import merged_ratings
-from services.intake.figures.review import review_period
 from services.intake.figures.tally import Scope
 from services.intake.incident.answers.handlers import ask_all_reporters
 from services.intake.reference.regrouping import Regrouping
+from tests.integration.intake.bulletin.reading import index_units, read_bulletin
 from tests.integration.intake.case.test_corrections import take
 from tests.integration.intake.case.test_merged_outcomes import complete, saying
 from tests.integration.intake.district import (
     CLERK,
-    DISPATCHER,
     NEIGHBOUR,
     RESIDENT,
     WORKER,
@@ -47,13 +45,15 @@ def joined(intake, *reports):
 
 
 def overall(intake, scope="district", group="*"):
-    """Return a group's figure, after comparing it with the review and with the cases behind it."""
+    """Return a group's figure, after comparing it with the bulletin and with the cases behind it."""
     figure = found(intake, scope).get((group, OVERALL), (0, 0))
     in_table = ids(intake, figure=OVERALL, scope=scope, group=group, **PERIOD._asdict())
     assert bool(in_table) == bool(figure[1])
-    for each in review_period(intake.database, DISPATCHER, ReviewPeriod(**PERIOD._asdict())).groups:
-        if (each.scope, each.group) == (scope, group):
-            assert (each.overall_satisfaction.numerator, each.overall_satisfaction.denominator) == figure
+    bulletin = read_bulletin(intake, *PERIOD)
+    shown = {("department", code): each.results for code, each in index_units(bulletin).items()}
+    if results := (shown | {("district", "*"): bulletin.results}).get((scope, group)):
+        assert (results.overall_satisfaction.numerator, results.overall_satisfaction.denominator) == figure
+    assert bulletin.units.total.overall_satisfaction == bulletin.results.overall_satisfaction
     return figure
 
 

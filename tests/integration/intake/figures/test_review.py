@@ -1,4 +1,4 @@
-"""What the Monday meeting, an auditor and the public read is what the figures count."""
+"""What an auditor and the public read is what the figures count."""
 
 from datetime import UTC, date, datetime, timedelta
 from uuid import uuid4
@@ -7,26 +7,24 @@ import pytest
 
 from chassis.context import Context
 from chassis.local_time import to_local_day
-from chassis.refusal import Forbidden, Invalid
+from chassis.refusal import Forbidden
 from contracts.dispatch.events import WorkOrderOffered, WorkOrderReturned
 from contracts.intake.queries import (
     CountReportedCases,
     GetFigures,
     ListFigureRows,
     ListStepActors,
-    ReviewPeriod,
 )
 from contracts.intake.table import GetTablePage
-from contracts.intake.views.review import CaseTotals, Share
+from contracts.intake.views.review import CaseTotals
 from services.intake.archive.actors import list_step_actors
 from services.intake.figures.projection import project_all
 from services.intake.figures.queries import get_figures
-from services.intake.figures.review import review_period
 from services.intake.figures.rows import count_reported_cases, list_figure_rows
 from services.intake.table.queries import get_table_page
+from tests.integration.intake.bulletin.reading import read_bulletin
 from tests.integration.intake.district import (
     ARCHIVIST,
-    CLERK,
     DISPATCHER,
     WORKER,
     a_refusal,
@@ -59,33 +57,6 @@ def a_mixed_week(intake: Intake) -> dict[str, date]:
     )
     project_all(intake.database)
     return {"since": to_local_day(now) - timedelta(days=3), "until": to_local_day(now) + timedelta(days=4)}
-
-
-def test_a_review_has_every_group_with_its_counts_and_nobody_s_grid(intake: Intake) -> None:
-    review = review_period(intake.database, DISPATCHER, ReviewPeriod(**a_mixed_week(intake)))
-    groups = {(each.scope, each.group): each for each in review.groups}
-    assert {scope for scope, _ in groups} == {"district", "category", "community", "department"}
-    district, kept, returned = (
-        groups["district", "*"],
-        groups["department", "CGJ"],
-        groups["department", "ZJJ"],
-    )
-    assert (district.reported, district.on_time) == (4, Share(numerator=1, denominator=3))
-    assert (kept.on_time, kept.returns) == (
-        Share(numerator=1, denominator=2),
-        Share(numerator=0, denominator=3),
-    )
-    assert (returned.reported, returned.returns) == (0, Share(numerator=1, denominator=1))
-    assert kept.satisfaction == Share(numerator=1, denominator=1)
-
-
-def test_a_review_is_for_the_district_and_of_a_year_at_most(intake: Intake) -> None:
-    since = date(2026, 1, 1)
-    with pytest.raises(Forbidden):
-        review_period(intake.database, CLERK, ReviewPeriod(since=since, until=date(2026, 2, 1)))
-    for until in (since, date(2027, 1, 3)):
-        with pytest.raises(Invalid):
-            review_period(intake.database, DISPATCHER, ReviewPeriod(since=since, until=until))
 
 
 @pytest.mark.parametrize("scope", ["district", "community", "category", "department"])
@@ -132,18 +103,13 @@ def test_an_audit_names_the_staff_but_no_resident_and_no_confidential_reporter(i
         list_step_actors(intake.database, DISPATCHER, done)
 
 
-def test_unclassified_cases_are_a_category_of_the_review_and_can_be_listed(intake: Intake) -> None:
+def test_unclassified_cases_are_a_category_of_the_bulletin_and_can_be_listed(intake: Intake) -> None:
     waiting = reported(intake, category=None)
     week = a_mixed_week(intake)
-    groups = review_period(intake.database, DISPATCHER, ReviewPeriod(**week)).groups
-    counts = {each.group: each.reported for each in groups if each.scope == "category"}
-    assert (counts["-"], sum(counts.values())) == (2, groups[0].reported)
+    rest = read_bulletin(intake, week["since"], week["until"]).categories[-1]
+    assert (rest.code, rest.reported) == ("-", 2)
     asked = GetTablePage(
         figure="reported", scope="category", group="-", since=week["since"], until=week["until"]
     )
     listed = [each.case_id for each in get_table_page(intake.database, DISPATCHER, asked).items]
     assert (len(listed), waiting.case_id in listed) == (2, True)
-
-
-def test_a_district_without_streets_has_no_ways_to_compare(intake: Intake) -> None:
-    assert review_period(intake.database, DISPATCHER, ReviewPeriod(**a_mixed_week(intake))).ways == ()
