@@ -3,6 +3,7 @@
 from datetime import datetime
 from typing import NamedTuple
 
+from demo.district.streets import OFFICES
 from demo.plans.locations import Location
 from demo.plans.matters import Matter
 
@@ -35,8 +36,9 @@ class SampleCase(NamedTuple):
         officer = clerk if department == "COM" else f"officer-{department.lower()}"
         worker = f"worker-{self.grid}"
         verifier = worker if self.matter.rules.on_site else clerk
-        # The clerk may not ask about her own work.
-        caller = "dispatcher" if officer == clerk else clerk
+        # The clerk may not ask about her own work, or about her street's.
+        is_local = officer == clerk or any(each.code == department for each in OFFICES)
+        caller = "dispatcher" if is_local else clerk
         logins = {
             "worker": worker,
             "clerk": clerk,

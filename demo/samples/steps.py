@@ -81,7 +81,7 @@ class TurnTaker:
         if step == "ticket":
             case, number = self._case, f"RX{self._turn.at:%Y%m%d}{1000 + self._case.number}"
             row = {"number": number, "text": case.text, "place": case.grid, "address": case.location.address}
-            post(f"{API}{path}", {"tickets": [fixed | row]})
+            post(f"{API}{path}", {"tickets": [fixed | row | make_caller(case.number)]})
             found = self._users.client.get(f"{API}/city-tickets", token=token)["items"]
             return next(str(each["case_id"]) for each in found if each["ticket"] == number)
         if step in REPORTS:
