@@ -53,7 +53,7 @@ JOIN (SELECT code, parent, row_number() OVER (ORDER BY code) - 1 AS n FROM place
 _TALLIES = """
 INSERT INTO figure_case (case_id, day, community, grid, department, category, due_at, runs, tally, {counters})
 SELECT c.case_id, CAST(c.reported_at AS date), c.community, c.grid, k.department, k.code,
-    c.reported_at + interval '5 days', i % 33 = 0, '{{}}', {values}
+    c.reported_at + interval '5 days', i % 33 = 0, jsonb_build_object('state', c.state), {values}
 FROM (SELECT *, CAST(substr(number, 7) AS bigint) AS i FROM cases WHERE number LIKE 'bench-%') AS c
 JOIN (SELECT code, department, row_number() OVER (ORDER BY code) - 1 AS n FROM categories) AS k
     ON k.n = i * 17 % (SELECT count(*) FROM categories)

@@ -26,8 +26,10 @@ def _select_counts(places: Regrouping) -> Query:
         .where(IS_IN_PERIOD, c.incident_id.is_distinct_from(c.case_id), c.rescue_of.is_(None))
         .cte("reports", recursive=True)
     )
-    above = sa.select(first.c.household, first.c.community, c.case_id, c.master_id)
-    reports = first.union_all(above.join_from(first, cases, c.case_id == first.c.master_id))
+    # The limit makes PostgreSQL look each main case up. For a join it would read the cases of all years.
+    found = sa.select(c.case_id, c.master_id).where(c.case_id == first.c.master_id).limit(inline(1)).lateral()
+    above = sa.select(first.c.household, first.c.community, found).join_from(first, found, sa.true())
+    reports = first.union_all(above.where(first.c.master_id.is_not(None)))
     codes = {
         Scope.COMMUNITY: reports.c.community,
         Scope.CATEGORY: sa.func.coalesce(main.c.category, inline(UNCLASSIFIED)),
