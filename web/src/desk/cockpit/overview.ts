@@ -57,6 +57,8 @@ export function shortName(code: string): string {
   return name.replace(shorten(nameOfCode(filterByOwnArea().community)), '').trim() || name
 }
 
+export const formatMonth = (day: string): string => formatAs(day, { month: 'short' })
+
 export const formatMonthDay = (day: string): string => formatAs(day, { month: 'short', day: 'numeric' })
 
 export const formatShortDate = (day: string): string => formatAs(day, { month: 'numeric', day: 'numeric' })

@@ -6,6 +6,7 @@ import { formatAs } from '../../../time/format'
 import { percent } from '../../../words/rate'
 import FigureLink from '../FigureLink.vue'
 import { figureCasesUrl } from '../links'
+import { formatMonth } from '../overview'
 import { t } from '../words'
 
 /** Shows each month's reports and completion rate. */
@@ -17,7 +18,6 @@ const visibleMonths = computed(() => {
 })
 const maxReported = computed(() => Math.max(1, ...props.months.map(({ reported }) => reported)))
 const caseTableUrl = ({ since, until }: PeriodCount, figure = 'completion') => figureCasesUrl({ figure, since, until })
-const formatMonth = (day: string) => formatAs(day, { month: 'short' })
 const formatYearMonth = (day: string) => formatAs(day, { year: 'numeric', month: 'short' })
 </script>
 

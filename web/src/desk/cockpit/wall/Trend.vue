@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { PeriodCount } from '../../../api/types'
-import { formatAs } from '../../../time/format'
+import { formatMonth } from '../overview'
 import { t } from './words'
 
 /** A bar chart of each month's valid reports, from the first month that had any. */
@@ -15,7 +15,7 @@ const most = computed(() => Math.max(1, ...props.months.map(({ reported }) => re
     <h2>{{ t.trend }}</h2>
     <ol>
       <li v-for="({ since, reported }, index) in shown" :key="since">
-        <span class="soft">{{ index < shown.length - 1 ? formatAs(since, { month: 'short' }) : t.thisMonth }}</span>
+        <span class="soft">{{ index < shown.length - 1 ? formatMonth(since) : t.thisMonth }}</span>
         <div>
           <i :style="{ height: `${(100 * reported) / most}%` }">
             <span>{{ reported }}</span>

@@ -12,7 +12,7 @@ import { nameOf, words } from '../../../words/words'
 import { nameInBulletin } from '../../report/figures'
 import { IS_WALL } from '../links'
 import Places from '../map/Places.vue'
-import { readOverview } from '../overview'
+import { formatMonth, readOverview } from '../overview'
 import { rangesOf, usePeriod } from '../periods'
 import { t as cockpit } from '../words'
 import { readFacts } from './facts'
@@ -86,7 +86,7 @@ onUnmounted(() => delete document.documentElement.dataset.room)
         v-for="group in GROUPS"
         :key="group"
         :heading="t.groups[group]"
-        :columns="[t.scoreOf(formatAs(scored.since, { month: 'short' }))]"
+        :columns="[t.scoreOf(formatMonth(scored.since))]"
         :rows="scored.units[group].rows.map(toScoreRow)"
       />
     </template>
