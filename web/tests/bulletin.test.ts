@@ -106,8 +106,15 @@ test('a month is frozen, shows what has changed since, and is unfrozen', async (
   fold.dispatchEvent(new Event('toggle'))
   await says('按期办结率 86.7%（92/106） → 87.7%（93/106）')
   expect(page.textContent).not.toContain('120 →')
+  state.shown = bulletin({ freezes: [{ frozen: false, at: AT, by_name: '陈立新' }] })
   await press('解除锁定')
-  await posts(['/figures/freezing', { month: '2026-03-01' }], ['/figures/unfreezing', { month: '2026-03-01' }])
+  await press('恢复上次锁定的数字')
+  const month = { month: '2026-03-01' }
+  await posts(
+    ['/figures/freezing', month],
+    ['/figures/unfreezing', month],
+    ['/figures/freezing', { ...month, as_before: true }],
+  )
 })
 
 test('only an inspector is offered weights and freezing', async () => {

@@ -16,11 +16,11 @@ import { t } from './words'
 const props = defineProps<{ bulletin: Bulletin; refresh: () => Promise<void> }>()
 
 const action = useAction()
-const toggle = () =>
+const toggle = (options: { as_before?: true } = {}) =>
   action.run(async () => {
     const { frozen_at: frozenAt, since: month } = props.bulletin
     // Somebody else may have been quicker, so a refusal too is followed by the present state.
-    await api.post(frozenAt ? '/figures/unfreezing' : '/figures/freezing', { month }).finally(props.refresh)
+    await api.post(frozenAt ? '/figures/unfreezing' : '/figures/freezing', { month, ...options }).finally(props.refresh)
   })
 
 const nameOf = (row: ChangedResults): string =>
@@ -38,10 +38,19 @@ const listDifferences = ({ code, was, now }: ChangedResults): string[] =>
       <Tag :tone="bulletin.frozen_at ? 'good' : 'wait'">{{ bulletin.frozen_at ? t.frozen : t.notFrozen }}</Tag>
     </h3>
     <p class="soft">{{ bulletin.frozen_at ? t.frozenHow : t.freezeHow }}</p>
-    <div v-if="hasRole('inspector')">
-      <button type="button" class="button" :disabled="action.busy" @click="toggle">
+    <div v-if="hasRole('inspector')" class="wrap">
+      <button type="button" class="button" :disabled="action.busy" @click="toggle()">
         <Lock v-if="!bulletin.frozen_at" />
         {{ bulletin.frozen_at ? t.unfreeze : t.freeze }}
+      </button>
+      <button
+        v-if="!bulletin.frozen_at && bulletin.freezes?.length"
+        type="button"
+        class="button"
+        :disabled="action.busy"
+        @click="toggle({ as_before: true })"
+      >
+        {{ t.restore }}
       </button>
     </div>
     <ErrorMessage :error="action.error" />

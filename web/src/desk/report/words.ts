@@ -68,6 +68,7 @@ const zh = {
   notFrozen: '未锁定',
   freeze: '锁定该月',
   unfreeze: '解除锁定',
+  restore: '恢复上次锁定的数字',
   freezeHow: '数字还会随办理进展变化。督查员锁定后，该月的通报和得分不再变动；锁定可以解除。',
   frozenHow: '该月的通报和得分不再变动。点数字打开的诉求列表是现在的情况，件数可能不同。',
   frozenWeights: '已锁定的月份沿用锁定时的设置。',
@@ -172,6 +173,7 @@ const en: typeof zh = {
   notFrozen: 'Not frozen',
   freeze: 'Freeze the month',
   unfreeze: 'Unfreeze',
+  restore: 'Restore the frozen figures',
   freezeHow:
     'These figures still follow their cases. An inspector can freeze the bulletin and its scores, and undo that.',
   frozenHow:
