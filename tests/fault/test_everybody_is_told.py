@@ -21,8 +21,8 @@ from tests.e2e.district import a_report
 from tests.e2e.phone import handset, launch
 from tests.support import clock
 from tests.support.cells import own_cell, start
+from tests.support.sms_sink import SmsSink
 from tests.support.tencent import CODE, tencent_server
-from tools.bench.sms_sink import SmsSink
 
 pytestmark = pytest.mark.extended
 

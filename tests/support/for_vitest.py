@@ -21,7 +21,6 @@ from services.intake.case.model.states import RECORDED_AS, Step
 from tests.support.ballots import a_bundle
 from tests.support.box_bundles import a_committee, a_question, all_in_favour, with_minimum
 from tests.support.tampering import ELECTION, a_secret_bundle
-from tools.bench.lists.desks import DESKS, WITHOUT_LIST
 
 IN_BOTH_LANGUAGES = re.compile(r"[\u3400-\u9fff]。 [A-Z\"]")
 # In italics in English; in Chinese, what the reader is told to tap or choose.
@@ -72,8 +71,6 @@ def collect_shared_values() -> dict[str, Any]:
         "storedSentences": find_stored_sentences(),
         "screensOfManual": list(load_screens()),
         "labelsOfManual": find_labels_of_manual(),
-        "desksOfBenchmark": {each.partition("#")[0] for desks in DESKS.values() for each in desks}
-        | set(WITHOUT_LIST),
     }
 
 

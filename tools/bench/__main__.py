@@ -23,9 +23,7 @@ from ops.runtime.status import list_components
 from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 from tools.bench import against as against_bench
-from tools.bench import desks as desk_bench
 from tools.bench import figures as figure_bench
-from tools.bench import history as history_bench
 from tools.bench import imports as import_bench
 from tools.bench import opening as opening_bench
 from tools.bench import phone as phone_bench
@@ -42,12 +40,10 @@ WARM_UP = 150
 FOLDER = REPOSITORY / "var" / "bench"
 SEARCH_FOLDER = REPOSITORY / "var" / "bench-search"
 FIGURES_FOLDER = REPOSITORY / "var" / "bench-figures"
-DESKS_FOLDER = REPOSITORY / "var" / "bench-desks"
 PHONE_FOLDER = REPOSITORY / "var" / "bench-phone"
 VOTE_FOLDER = REPOSITORY / "var" / "bench-vote"
 ROSTER_FOLDER = REPOSITORY / "var" / "bench-roster"
 TICKETS_FOLDER = REPOSITORY / "var" / "bench-tickets"
-HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
 
 
 @click.command()
@@ -58,12 +54,10 @@ HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
 )
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 @click.option("--search", is_flag=True, help="Measure lists and searches instead.")
-@click.option("--desks", is_flag=True, help="Measure the list of every desk instead.")
 @click.option("--phone", is_flag=True, help="Measure a first report on a slow phone instead.")
 @click.option("--figures", is_flag=True, help="Measure figures, rankings and the cases behind them instead.")
 @click.option("--vote", is_flag=True, help="Measure the ballots of 3,050 households instead.")
 @click.option("--roster", is_flag=True, help="Measure the import of a roster by address instead.")
-@click.option("--history", is_flag=True, help="Measure the import of a previous system's cases instead.")
 @click.option("--tickets", is_flag=True, help="Measure the import of the city's tickets instead.")
 @click.option("--persons", default=import_bench.PERSONS, show_default=True, help="How many with --roster.")
 @click.option(
@@ -75,14 +69,13 @@ HISTORY_FOLDER = REPOSITORY / "var" / "bench-history"
 @click.option(
     "--cases",
     type=int,
-    help=f"How many there are: {search_bench.CASES:,} with --search, --desks and --history, "
-    f"{figure_bench.CASES:,} with --figures.",
+    help=f"How many there are: {search_bench.CASES:,} with --search, {figure_bench.CASES:,} with --figures.",
 )
 @click.option("--in-flight", default=64, show_default=True, help="Number of loops at a time.")
 @click.option(
     "--cell", "folder", type=click.Path(file_okay=False, path_type=Path), help="A running cell to measure."
 )
-def main(  # noqa: C901 - one branch for each benchmark
+def main(
     folder: Path | None,
     in_flight: int,
     cases: int | None,
@@ -91,11 +84,9 @@ def main(  # noqa: C901 - one branch for each benchmark
     persons: int,
     opening: bool,
     roster: bool,
-    history: bool,
     tickets: bool,
     smoke: bool,
     search: bool,
-    desks: bool,
     phone: bool,
     figures: bool,
     vote: bool,
@@ -120,10 +111,6 @@ def main(  # noqa: C901 - one branch for each benchmark
         imported = _measure_roster(persons, quiet=as_json)
         _print_results(imported, import_bench.show, as_json=as_json)
         sys.exit(0 if imported.meets_goals else 1)
-    elif history:
-        added = _measure_history(cases or history_bench.CASES, quiet=as_json)
-        _print_results(added, history_bench.show, as_json=as_json)
-        sys.exit(0 if added.meets_goals else 1)
     elif tickets:
         taken = _measure_tickets(quiet=as_json)
         _print_results(taken, ticket_bench.show, as_json=as_json)
@@ -131,10 +118,6 @@ def main(  # noqa: C901 - one branch for each benchmark
     elif search:
         found = _measure_search(cases or search_bench.CASES, quiet=as_json)
         _print_results(found, tables.print_search, as_json=as_json)
-    elif desks:
-        opened = _measure_desks(cases or desk_bench.CASES, quiet=as_json)
-        _print_results(opened, tables.print_desks, as_json=as_json)
-        sys.exit(0 if opened.worst_p95_ms <= desk_bench.GOAL_MS else 1)
     elif phone:
         visited = _measure_phone(quiet=as_json)
         _print_results(visited, tables.print_phone, as_json=as_json)
@@ -215,14 +198,6 @@ def _measure_roster(persons: int, *, quiet: bool) -> import_bench.RosterFigures:
         return import_bench.measure(cell, persons)
 
 
-def _measure_history(cases: int, *, quiet: bool) -> history_bench.HistoryFigures:
-    # What has been imported once would be known.
-    delete_data(Cell(HISTORY_FOLDER))
-    cell, display = Cell(HISTORY_FOLDER), Display(quiet=quiet)
-    with run_cell(cell, display), display.stage(f"{cases:,} historical cases are imported"):
-        return history_bench.measure(cell, cases)
-
-
 def _measure_tickets(*, quiet: bool) -> ticket_bench.TicketFigures:
     delete_data(Cell(TICKETS_FOLDER))
     cell, display = Cell(TICKETS_FOLDER), Display(quiet=quiet)
@@ -237,12 +212,6 @@ def _measure_search(cases: int, *, quiet: bool) -> search_bench.SearchFigures:
         return search_bench.measure(
             cell, display, cases=cases, connections=search_bench.CONNECTIONS, seconds=search_bench.SECONDS
         )
-
-
-def _measure_desks(cases: int, *, quiet: bool) -> desk_bench.DeskFigures:
-    cell, display = Cell(DESKS_FOLDER), Display(quiet=quiet)
-    with run_cell(cell, display):
-        return desk_bench.measure(cell, display, cases=cases)
 
 
 def _measure_phone(*, quiet: bool) -> phone_bench.PhoneFigures:

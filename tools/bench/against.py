@@ -23,8 +23,7 @@ from ops.ports import LOOPBACK
 from ops.runtime.department_settings import read_settings
 from ops.runtime.status import list_components
 from services.registry.demo import PASSWORD
-from tools.bench import alone, floor, work
-from tools.bench.floor import Floor
+from tools.bench import alone
 from tools.bench.measure import Figures, measure
 from tools.bench.participants import DEPARTMENT, Participants, sign_in_participants
 
@@ -83,13 +82,12 @@ class Waits(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ComparisonReport(msgspec.Struct, frozen=True, kw_only=True):
-    """All comparisons, the latencies in an idle cell, and this checkout's CPU floor."""
+    """All comparisons, and the latencies in an idle cell."""
 
     revision: str
     reported: Waits
     answered: Waits
     comparisons: tuple[Comparison, ...]
-    floor: Floor
 
 
 class Side(NamedTuple):
@@ -105,14 +103,12 @@ class _Runner:
     def __init__(self, cell: Cell) -> None:
         self.cell = cell
         self.pids = {each.name: each.pid for each in list_components(cell) if each.pid}
-        self.loops = 0
         self._participants: Participants = sign_in_participants(
             LOOPBACK, cell.ports["gateway"], PASSWORD, read_settings(cell, DEPARTMENT)
         )
 
-    def run(self, loops: int, in_flight: int, *, warm_up: int = 0) -> Figures:
+    def run(self, loops: int, in_flight: int) -> Figures:
         """Measure one turn."""
-        self.loops += loops + warm_up
         return measure(
             LOOPBACK,
             self.cell.ports["gateway"],
@@ -120,7 +116,7 @@ class _Runner:
             self.pids,
             loops=loops,
             in_flight=in_flight,
-            warm_up=warm_up,
+            warm_up=0,
         )
 
     def run_alone(self, cases: int) -> alone.Waits:
@@ -134,15 +130,9 @@ def compare(revision: str, plan: Plan) -> ComparisonReport:
     with _run_cell(sides["this"]) as here, _run_cell(sides["other"]) as there:
         runners = {"this": _Runner(here), "other": _Runner(there)}
         reported, answered = _measure_idle_latencies(runners)
-        before = work.read_counters(here)
         comparisons = tuple(_compare_at_concurrency(runners, each, plan) for each in plan.in_flight)
-        a_loop = work.compute_per_loop(before, work.read_counters(here), runners["this"].loops)
         return ComparisonReport(
-            revision=revision,
-            reported=reported,
-            answered=answered,
-            comparisons=comparisons,
-            floor=floor.measure(here, a_loop, runners["this"].pids),
+            revision=revision, reported=reported, answered=answered, comparisons=comparisons
         )
 
 

@@ -1,50 +1,36 @@
-"""`./qiaotou bench --desks`: measures every desk's list over HTTP and in a browser, with years of cases.
+"""Writes years of generated cases into a cell's databases, with their orders and messages.
 
-No time limit of the generated cases expires during the measurement, so no reminder is sent and no order is
+No time limit of the generated cases expires during a measurement, so no reminder is sent and no order is
 offered again.
 """
 
-import json
-import time
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
-from datetime import UTC, datetime
-from functools import partial
+from datetime import datetime
 from itertools import islice
 from random import Random
 from typing import Any
 
-import msgspec
 import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.working_calendar import Calendar
-from demo.http_client import Client
-from ops.cell import Cell
-from ops.ports import LOOPBACK
-from ops.runtime.display import Display
-from ops.runtime.status import list_components
-from ops.servers.servers import Servers
 from services.dispatch.deadline.repository import Ledger
 from services.dispatch.work_order.repository import Cases, EventCounts, Orders, Results
 from services.governance.meeting.repository import Items
 from services.intake.case.store.repository import CaseStore, Seals, Timeline, WaitStore
 from services.intake.triage.training_program import learn_all
 from services.notify.message.repository import Outgoing
-from services.registry.demo import PASSWORD
 from services.registry.places import reference_data
 from tools.bench.generated.messages import build_agenda_item, iter_messages
 from tools.bench.generated.orders import OrderRecords, build_order_records
 from tools.bench.generated.reports import Reports
 from tools.bench.generated.residents import Residents
 from tools.bench.generated.timelines import CaseRecords, build_case_records
-from tools.bench.lists.desks import DESKS, TABLE, FirstOpening, ListRequest, list_requests
-from tools.bench.lists.search import Latency, summarise_latency
-from tools.bench.memory import ExportFigures
 
-CASES, REQUESTS, GOAL_MS = 100_000, 100, 300.0
+CASES = 100_000
 _BATCH = 1000
 # Sorting out the tables of a hundred thousand cases takes minutes on a busy machine.
 _TIMEOUT_S = 3600.0
@@ -54,68 +40,6 @@ _DISPATCH = "work_order, work_order_part, work_order_case, work_order_result, wo
 
 # The figures have a benchmark of their own, and would be counted in the background for minutes.
 _COUNTED = sa.text("UPDATE figure_cursor SET below = CAST(CAST(pg_current_xact_id() AS text) AS bigint)")
-_EXPORTING = ("gateway", "intake", "dispatch")
-
-
-class DeskFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The latency of each list, by user. `latencies` are measured over HTTP, and `waits` in a browser."""
-
-    cases: int
-    orders: int
-    load_seconds: float
-    latencies: tuple[Latency, ...]
-    worst_p95_ms: float
-    first_openings: tuple[FirstOpening, ...]
-    waits: tuple[Latency, ...]
-    export: ExportFigures
-
-
-def measure(cell: Cell, display: Display, *, cases: int) -> DeskFigures:
-    """Fill a running cell, open every desk in a browser, and repeat its requests one after another."""
-    # Only the benchmarks that need a browser install what drives it.
-    from tools.bench.browser.chromium import find_chromium, launch_browser  # noqa: PLC0415
-    from tools.bench.browser.desks import measure_rendering, open_first  # noqa: PLC0415
-    from tools.bench.export import measure_export  # noqa: PLC0415
-
-    chromium = find_chromium()
-    databases, began = Servers(cell).databases, time.monotonic()
-    with display.stage(f"{cases:,} cases are written"):
-        orders = fill(databases.url, cases, until=datetime.now(UTC))
-    loaded = time.monotonic() - began
-    base = f"http://{LOOPBACK}:{cell.ports['gateway']}"
-    with display.stage("every desk was opened in a browser"), launch_browser(chromium) as browser:
-        openings = tuple(
-            open_first(browser, base, address, login=login)
-            for login, addresses in DESKS.items()
-            for address in addresses
-        )
-        waits = tuple(measure_rendering(browser, base))
-    with (
-        display.stage("every list was asked for"),
-        closing(Client(LOOPBACK, cell.ports["gateway"])) as client,
-    ):
-        tokens = {login: _sign_in(client, login) for login in DESKS}
-        found = tuple(_time_list(client, each, tokens[each.login]) for each in list_requests(openings))
-        middle = client.post(
-            f"/api/v1{TABLE}", {"offset": cases // 2, "limit": 1}, token=tokens["dispatcher"]
-        )
-    with display.stage("half of the cases were exported"):
-        pids = {
-            each.name: each.pid
-            for each in list_components(cell)
-            if each.pid and each.name.startswith(_EXPORTING)
-        }
-        export = measure_export(chromium, base, since=middle["items"][0]["reported_at"][:10], pids=pids)
-    return DeskFigures(
-        cases=cases,
-        orders=orders,
-        load_seconds=round(loaded, 1),
-        latencies=found,
-        worst_p95_ms=max(each.p95_ms for each in found),
-        first_openings=openings,
-        waits=waits,
-        export=export,
-    )
 
 
 def fill(
@@ -201,18 +125,3 @@ def _save_order(task: OrderRecords, uow: UnitOfWork) -> None:
     uow.store(Ledger).append(task.deadline)
     if task.result is not None:
         uow.store(Results).put(task.result.id, task.result)
-
-
-def _sign_in(client: Client, login: str) -> str:
-    return str(client.post("/api/v1/sessions", {"login": login, "password": PASSWORD})["token"])
-
-
-def _time_list(client: Client, request: ListRequest, token: str) -> Latency:
-    path = f"/api/v1{request.path}"
-    send = partial(client.post, path, json.loads(request.body)) if request.body else partial(client.get, path)
-    spent = []
-    for _ in range(REQUESTS):
-        began = time.perf_counter()
-        send(token=token)
-        spent.append(time.perf_counter() - began)
-    return summarise_latency(f"{request.login} {request.path} {request.body or ''}".strip(), spent)

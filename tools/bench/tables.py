@@ -7,7 +7,6 @@ from rich.table import Table
 
 from ops.runtime.display import Display
 from tools.bench import against as against_bench
-from tools.bench import desks as desks_bench
 from tools.bench import figures as figures_bench
 from tools.bench import opening as opening_bench
 from tools.bench import phone as phone_bench
@@ -75,8 +74,6 @@ def print_comparison(found: against_bench.ComparisonReport) -> None:
         ("until", "this", found.revision),
         [(name, _format_waits(each.this), _format_waits(each.other)) for name, each in waits.items()],
     )
-    parts = [(name, f"{spent:.1f}") for name, spent in found.floor.cpu_ms_per_loop.items()]
-    display.table("Floor: raw drivers", ("part", "CPU ms a loop"), parts)
 
 
 def _format_waits(waits: tuple[float, float]) -> str:
@@ -130,24 +127,6 @@ def print_search(found: search_bench.SearchFigures) -> None:
             f"[bold]{found.questions_per_s[way]} questions/s[/bold], the slowest kind's p95 "
             f"{found.worst_p95_ms[way]} ms (goal: {search_bench.GOAL_MS:.0f})"
         )
-
-
-def print_desks(found: desks_bench.DeskFigures) -> None:
-    """Show how long the lists of the desks take."""
-    rows: list[tuple[str, ...]] = [
-        (each.desk, f"{each.scripts}", f"{each.styles}", f"{each.kilobytes}", f"{each.ms}")
-        for each in found.first_openings
-    ]
-    columns = ("desk", "scripts", "styles", "KB", "ms until the last answer")
-    Display().table("First opening, with an empty cache", columns, rows)
-    for way, latencies in (("over HTTP", found.latencies), ("in a browser", found.waits)):
-        rows = [(each.kind, f"{each.p50_ms}", f"{each.p95_ms}") for each in latencies]
-        title = f"Milliseconds {way}, {found.cases:,} cases, {found.orders:,} orders"
-        Display().table(title, ("list", "p50", "p95"), rows)
-    Display().print(f"The slowest list's p95: {found.worst_p95_ms} ms (goal: {desks_bench.GOAL_MS:.0f})\n")
-    export = found.export
-    title = f"Export of {export.rows:,} rows: {export.seconds} s, {export.file_mb} MB"
-    Display().table(title, ("process", "peak MB"), [(name, f"{mb}") for name, mb in export.peaks_mb.items()])
 
 
 def print_phone(found: phone_bench.PhoneFigures) -> None:

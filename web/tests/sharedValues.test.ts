@@ -40,7 +40,6 @@ const server = askPython<{
   storedSentences: string[]
   screensOfManual: string[]
   labelsOfManual: string[]
-  desksOfBenchmark: string[]
 }>('shared')
 
 /** Return the texts of a word list by their paths. A function stands for all that it can say. */
@@ -122,5 +121,3 @@ test('each label that the manual quotes is on a screen', () => {
   expect(server.labelsOfManual.length).toBeGreaterThan(300)
   expect(server.labelsOfManual.filter(label => !shown.includes(label))).toEqual([])
 })
-
-test('the benchmark opens every desk', () => expect(new Set(server.desksOfBenchmark)).toEqual(new Set(desks)))

@@ -15,8 +15,7 @@ from gateway.live.open_streams import MAX_STREAMS, RESIDENTS_SHARE
 from ops.cell import REPOSITORY
 from ops.ports import LOOPBACK, pick_free
 from ops.waiting import wait_until
-from tests.support.nginx import nginx
-from tools.bench.pages.nginx import LIMITS_SCRIPT, MAIN_FILE, SITE_FILE
+from tests.support.nginx import LIMITS_SCRIPT, MAIN_FILE, SITE_FILE, nginx
 
 STREAM, QUERY, REPORT = "GET /api/v1/changes", "GET /api/v1/cases", "POST /api/v1/cases"
 OFFICE, OTHER = "127.0.0.2", "127.0.0.3"

@@ -5,12 +5,12 @@ from typing import NamedTuple
 
 from contracts.search import SearchGroup
 from tools.bench.generated.residents import COMMUNITY, ESTATE, Residents, make_name, make_phone
-from tools.bench.lists.desks import SEARCHED_WORDS, TODO_ROWS
 from tools.bench.lists.search import Latency
 
 GOAL_PAGE_MS, GOAL_SEARCH_MS = 500, 300
 CLERK = f"clerk-{COMMUNITY}"
 TODO_USERS = (CLERK, "dispatcher", "officer-cgj")
+_TODO_ROWS = "main [data-todo]"
 _TIMELINE_ROWS = "main ol .what"
 
 
@@ -53,7 +53,7 @@ def list_openings(residents: Residents) -> list[Opening]:
         [f"/people#{each.building.code}" for each in homes],
     )
     return [
-        *(Opening(f"待办 of {login}", login, ["/desk"], TODO_ROWS) for login in TODO_USERS),
+        *(Opening(f"待办 of {login}", login, ["/desk"], _TODO_ROWS) for login in TODO_USERS),
         Opening("a household's page", CLERK, households, _TIMELINE_ROWS),
         Opening("a building's page", CLERK, buildings, _TIMELINE_ROWS, goal_ms=None),
     ]
@@ -74,5 +74,5 @@ def list_searches(residents: Residents, case_numbers: Sequence[str]) -> list[Sea
         Search("an estate's name", [ESTATE], SearchGroup.HOMES),
         Search("a case's number", case_numbers, SearchGroup.CASES),
         Search("common words", ("路灯", "垃圾"), SearchGroup.CASES),
-        Search("other words", SEARCHED_WORDS[1:], None),
+        Search("other words", ("乱停车", "工地噪音", "桥头街的井盖坏了"), None),
     ]

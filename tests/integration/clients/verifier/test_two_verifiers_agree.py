@@ -25,6 +25,7 @@ from tests.support.ballots import (
 )
 from tests.support.box_bundles import BOX_CHANGES, SMALL_PARTS, a_committee, a_question, all_in_favour
 from tests.support.counted_boxes import a_counted_bundle
+from tests.support.large_bundle import make_bundle
 from tests.support.tampering import (
     A_HASH,
     AMBIGUOUS,
@@ -36,7 +37,6 @@ from tests.support.tampering import (
     an_open_bundle,
     corrected,
 )
-from tools.bench.recount import BALLOTS, make_bundle
 
 pytestmark = pytest.mark.slow
 
@@ -206,7 +206,7 @@ def test_both_refuse_what_two_readers_could_understand_differently(
 
 @pytest.mark.release
 def test_the_browsers_verifier_recounts_200_000_ballots_in_a_minute(recount: Recount) -> None:
-    text = make_bundle(BALLOTS).decode()
+    text = make_bundle(200_000).decode()
     begun = time.monotonic()
     findings = recount(text, key=None)["recount"]["findings"]
     assert time.monotonic() - begun < 60

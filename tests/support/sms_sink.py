@@ -38,7 +38,7 @@ class SmsSink:
 
     def start(self) -> None:
         """Start the provider's process."""
-        command = [sys.executable, "-m", "tools.bench.sms_sink", str(self._port), str(self._journal)]
+        command = [sys.executable, "-m", "tests.support.sms_sink", str(self._port), str(self._journal)]
         self._process = subprocess.Popen(command, cwd=REPOSITORY, stderr=subprocess.DEVNULL)
 
     def close(self) -> None:

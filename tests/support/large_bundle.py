@@ -1,21 +1,8 @@
-"""`python -m tools.bench.recount`: measures the time and memory that verifying a large secret vote takes.
+"""The bundle of a large secret vote, made by the service's own functions."""
 
-The service's own functions create the bundle; the verifier runs as a separate process that reads the file.
-"""
-
-import os
-import subprocess
-import sys
-import tempfile
-import time
 from datetime import UTC, date, datetime
-from pathlib import Path
 from random import Random
-from typing import NamedTuple
 from uuid import UUID
-
-import click
-from rich.console import Console
 
 from chassis.crypto.signing import SigningKey
 from contracts import roll as rolls
@@ -36,48 +23,7 @@ from services.governance.vote.bundle.format import (
 )
 from services.governance.vote.tally import tally
 
-BALLOTS, GOAL_S = 200_000, 15.0
 OPTIONS = ("yes", "no", "abstain")
-VERIFY = Path(sys.executable).with_name("qiaotou-verify")
-
-
-class Usage(NamedTuple):
-    """The wall time, CPU time, peak memory and exit status of a process."""
-
-    seconds: float
-    cpu_s: float
-    memory_mb: int
-    status: int
-
-
-@click.command()
-@click.option("--ballots", default=BALLOTS, show_default=True, help="How many ballots were cast.")
-def main(ballots: int) -> None:
-    """Verify a secret vote in which four of five entitlements were used."""
-    console = Console(highlight=False)
-    with tempfile.TemporaryDirectory() as folder:
-        path = Path(folder) / "bundle.json"
-        with console.status(f"creating a bundle of {ballots} ballots"):
-            path.write_bytes(make_bundle(ballots))
-        size_mb = path.stat().st_size / 1e6
-        with console.status("verifying it"):
-            spent = verify(path)
-    console.print(
-        f"{ballots} ballots, {size_mb:.0f} MB: [bold]{spent.seconds:.1f} s[/bold] (goal: {GOAL_S:.0f}), "
-        f"{spent.cpu_s:.1f} s of CPU, {spent.memory_mb} MB"
-    )
-    sys.exit(spent.status)
-
-
-def verify(path: Path) -> Usage:
-    """Run the verifier on a bundle."""
-    begun = time.monotonic()
-    child = subprocess.Popen([VERIFY, "vote", path], stdout=subprocess.DEVNULL)
-    _, status, usage = os.wait4(child.pid, 0)
-    seconds = time.monotonic() - begun
-    child.returncode = os.waitstatus_to_exitcode(status)
-    cpu_s = usage.ru_utime + usage.ru_stime
-    return Usage(seconds, cpu_s, usage.ru_maxrss // 1024, child.returncode)
 
 
 def make_bundle(ballots: int) -> bytes:
@@ -130,7 +76,3 @@ def _draw_roll(count: int, random: Random) -> Roll:
 
 def _draw_uuid(random: Random) -> UUID:
     return UUID(bytes=random.randbytes(16), version=4)
-
-
-if __name__ == "__main__":
-    main(prog_name="python -m tools.bench.recount")

@@ -1,1 +1,0 @@
-"""The benchmark of a cell that is ten years old."""

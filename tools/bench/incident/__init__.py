@@ -1,1 +1,0 @@
-"""Thousands of reports join one incident."""

@@ -1,1 +1,0 @@
-"""Thousands of open pages behind nginx, while reports are timed."""
