@@ -72,10 +72,10 @@ FIGURES: Mapping[str, FigureDescription] = {
     "response": _describe_figure(
         ("响应率", "Reporter contacted in time"),
         (
-            "按期联系了上报人的案件÷派给部门的案件（还没有答复的按未联系计）",
+            "按期联系了上报人的案件÷派给承办单位的案件（还没有答复的按未联系计）",
             "cases answered after contacting the reporter in time ÷ cases sent to a department",
         ),
-        ("派给部门{all}件，其中按期联系{part}件", "{part} contacted of {all} sent to a department"),
+        ("派给承办单位{all}件，其中按期联系{part}件", "{part} contacted of {all} sent to a department"),
     ),
     "rework": _describe_figure(
         ("重办率", "Done again"),

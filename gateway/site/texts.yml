@@ -79,9 +79,9 @@ without_village: { zh: "{street}（未具体到村）", en: "{street} (no partic
 without_community: { zh: "{street}（未具体到社区）", en: "{street} (no particular community)" }
 rest_community: { zh: "不计入社区的", en: "For no community" }
 rest_community_how: { zh: "保密的上报不计入任何社区，以免看出上报人住在哪里。", en: "Confidential reports count for no community, so that nobody can tell where their reporters live." }
-rest_department: { zh: "不计入部门的", en: "For no department" }
+rest_department: { zh: "不计入承办单位的", en: "For no department" }
 rest_department_how:
-  zh: "还没有主办部门的案件不计入部门。超期后改派的案件，在前后两个部门的按期办结率里各算一次，所以各部门相加可能多于全区。"
+  zh: "还没有承办单位的案件不计入任何单位。超期后改派的案件，在前后两个单位的按期办结率里各算一次，所以各单位相加可能多于全区。"
   en: "A case without a lead counts for no department. One that changed hands when overdue counts in “Answered in time” for both, so the departments can add up to more than the district."
 rest_category: { zh: "未分类", en: "Not classified" }
 rest_category_how: { zh: "还没有类别的案件计入“未分类”。", en: "Cases without a category count as “Not classified”." }
