@@ -12,7 +12,8 @@ ALLOWED = {
     "communities and departments are ranked": {
         "/api/v1/figures/ranking",
         "RankedCommunity.rank",
-        "RankedGroup.rank",
+        "AssessedUnit.rank",
+        "AssessedUnit.score",
     },
     "a reporter rates a case": {
         "CaseView.score",

@@ -58,7 +58,6 @@ def test_the_cockpit_shows_a_district(demo):
     assert len(overview["communities"]) > 12
     assert len(overview["grids"]) > 18
     assert sum(month["reported"] > 0 for month in overview["months"]) >= 5
-    assert sum(each["rank"] is not None for each in overview["completion"]) >= 3
 
 
 def test_two_elections_are_finished_and_their_committees_can_work(demo):

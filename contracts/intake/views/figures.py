@@ -152,16 +152,6 @@ class GroupCount(msgspec.Struct, frozen=True, kw_only=True):
     today: int
 
 
-class RankedGroup(msgspec.Struct, frozen=True, kw_only=True):
-    """A group's rank by one rate. It is null below the minimum volume (`few`), and above a community."""
-
-    group: str
-    rank: int | None
-    few: bool
-    numerator: int
-    denominator: int
-
-
 class PeriodCount(msgspec.Struct, frozen=True, kw_only=True):
     """The number of cases reported from the day `since` up to, not including, `until`.
 
@@ -188,17 +178,15 @@ class Movement(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Overview(msgspec.Struct, frozen=True, kw_only=True):
-    """The current cases by step and group, and the results of the last six months.
+    """The current cases by step and group, and the reports of the last days and months.
 
-    `communities`, `departments` and `grids` list the groups that have open cases. The completion rates of
-    communities and the on-time rates of departments cover the cases reported from `since` up to, not
-    including, `until`; they are the same rates as in `GET /figures`. `days` covers the last thirty days,
-    including today. `months` covers the last twelve months, including the current month. `moved` lists the
+    `communities`, `departments` and `grids` list the groups that have open cases. `days` covers the last
+    thirty days, today included, and `months` the last twelve, this one included. `moved` lists the
     latest movements of cases, newest first. `dangers` lists at most 100 dangers, beginning with those that
     are `certain` and that no rescuer has signed for.
 
-    The overview of one community counts the cases there that the caller may see. It has no `completion`,
-    `on_time` or `moved`, and no archived cases. Its `days`, `months` and `dangers` leave out private cases.
+    The overview of one community counts the cases there that the caller may see. It has no `moved`,
+    and no archived cases. Its `days`, `months` and `dangers` leave out private cases.
     """
 
     at: datetime
@@ -206,10 +194,6 @@ class Overview(msgspec.Struct, frozen=True, kw_only=True):
     communities: tuple[GroupCount, ...]
     departments: tuple[GroupCount, ...]
     grids: tuple[GroupCount, ...]
-    since: date
-    until: date
-    completion: tuple[RankedGroup, ...]
-    on_time: tuple[RankedGroup, ...]
     days: tuple[PeriodCount, ...]
     months: tuple[PeriodCount, ...]
     moved: tuple[Movement, ...]

@@ -14,20 +14,16 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden
 from contracts.intake.queries import GetOverview
-from contracts.intake.views.figures import GroupCount, Overview, PeriodCount, RankedGroup, StepCount
+from contracts.intake.views.figures import GroupCount, Overview, PeriodCount, StepCount
 from services.intake.case.access.conditions import is_visible
 from services.intake.case.model.states import SIX_STEPS, State
-from services.intake.figures import reads as figure_reads
-from services.intake.figures.formulas import OVERDUE, Figure, RankingEntry, compute_ratio, rank_groups
 from services.intake.figures.projection import project_all
-from services.intake.figures.queries import HALF_A_YEAR, MINIMUM_VOLUME
 from services.intake.figures.reads import Period
-from services.intake.figures.tally import Scope
 from services.intake.overview import reads
 from services.intake.overview.following import refresh_current_cases
 from services.intake.overview.models import current
 from services.intake.overview.reads import CaseCounts, ReportCounts
-from services.intake.reference.regrouping import Regrouping, load_regrouping
+from services.intake.reference.regrouping import load_regrouping
 from services.visibility import Visibility, get_visibility
 
 DAYS, MONTHS, MOVES = 30, 12, 8
@@ -60,17 +56,12 @@ def compute_overview(connection: Connection, *, now: datetime) -> Overview:
     """Compute the overview using the given connection and time."""
     tomorrow = to_local_day(now) + A_DAY
     standing = reads.count_by_group(connection, now=now, tomorrow=get_day_start(tomorrow))
-    period, places = Period(tomorrow - HALF_A_YEAR, tomorrow), load_regrouping(connection)
     return Overview(
         at=now,
         steps=tuple(_count_by_step(standing.states, reads.count_archived(connection))),
         communities=_list_group_counts(standing.communities),
         departments=_list_group_counts(standing.departments),
         grids=_list_group_counts(standing.grids),
-        since=period.since,
-        until=period.until,
-        completion=_rank_scope(connection, Scope.COMMUNITY, Figure.COMPLETION, period, places, now=now),
-        on_time=_rank_scope(connection, Scope.DEPARTMENT, Figure.ON_TIME, period, places, now=now),
         days=_count_by_period(connection, "day", list_last_days(tomorrow, DAYS)),
         months=_count_by_period(connection, "month", list_last_months(tomorrow, MONTHS)),
         moved=reads.list_latest_movements(connection, MOVES),
@@ -92,10 +83,6 @@ def _compute_local_overview(
         communities=_list_group_counts(standing.communities),
         departments=_list_group_counts(standing.departments),
         grids=_list_group_counts(standing.grids),
-        since=tomorrow - HALF_A_YEAR,
-        until=tomorrow,
-        completion=(),
-        on_time=(),
         days=_count_by_period(connection, "day", list_last_days(tomorrow, DAYS), places),
         months=_count_by_period(connection, "month", list_last_months(tomorrow, MONTHS), places),
         moved=(),
@@ -122,24 +109,6 @@ def _list_group_counts(counted: Mapping[str, CaseCounts]) -> tuple[GroupCount, .
         GroupCount(group=group, open=each.open, late=each.late, today=each.today)
         for group, each in sorted(counted.items())
         if each.open
-    )
-
-
-def _rank_scope(
-    connection: Connection, scope: Scope, figure: Figure, period: Period, places: Regrouping, *, now: datetime
-) -> tuple[RankedGroup, ...]:
-    counted = figure_reads.sum_counters(connection, scope, period, places)
-    if figure is Figure.ON_TIME:
-        for group, number in figure_reads.count_overdue(connection, scope, period, places, now).items():
-            counted.setdefault(group, {})[OVERDUE] = number
-    rates = {group: compute_ratio(figure, counts) for group, counts in counted.items()}
-    unranked = set[str]()
-    if scope is Scope.COMMUNITY:
-        unranked = rates.keys() - figure_reads.load_grid_communities(connection, period, places).values()
-    rest = [RankingEntry(group, rates.pop(group), None, few=False) for group in sorted(unranked)]
-    return tuple(
-        RankedGroup(group=each.community, rank=each.rank, few=each.few, **each.ratio._asdict())
-        for each in (*rank_groups(rates, minimum_volume=MINIMUM_VOLUME), *rest)
     )
 
 

@@ -1,5 +1,4 @@
 import gzip
-from datetime import date
 
 import msgspec
 
@@ -12,10 +11,6 @@ NOW = Overview(
     communities=(),
     departments=(),
     grids=(),
-    since=date(2026, 1, 1),
-    until=date(2026, 7, 1),
-    completion=(),
-    on_time=(),
     days=(),
     months=(),
     moved=(),

@@ -159,7 +159,6 @@ def test_the_cockpit_the_review_the_public_site_and_the_verifier_agree(town, tmp
     assert {each.code: each.reported for each in communities} == done + still_open
     rows = town.ask(queries.ListFigureRows(**days))
     assert Counter(filter(None, (row[rows.columns.index("community")] for row in rows.rows))) == done
-    assert {each.group for each in town.ask(queries.GetOverview(), "dispatcher").completion} == right.keys()
     for code, number in (done + still_open).items():
         cockpit = town.ask(queries.GetOverview(community=code), "dispatcher")
         assert [sum(each.reported for each in by) for by in (cockpit.days, cockpit.months)] == [number] * 2

@@ -146,8 +146,6 @@ def test_what_lies_above_a_community_has_no_rank_and_no_working_days(town, tmp_p
         == {each["community"] for each in ranks}
         == {"c01", "c02"}
     )
-    rates = get_overview(town.database, DISPATCHER, GetOverview()).completion
-    assert {each.group for each in rates if each.rank is None and not each.few} == set(ABOVE)
 
 
 def test_a_publication_has_a_public_case_at_any_level_and_a_private_one_nowhere(town, tmp_path):

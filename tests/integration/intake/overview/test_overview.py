@@ -6,15 +6,13 @@ from uuid import uuid4
 
 import pytest
 
-from chassis.context import Context
 from chassis.refusal import Forbidden
 from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.commands.cases import ArchiveCase
-from contracts.intake.queries import GetFigures, GetOverview, GetWorkload
+from contracts.intake.queries import GetOverview, GetWorkload
 from contracts.intake.table import GetTablePage
 from contracts.intake.views.figures import GroupCount, Overview
 from services.intake.case.queries.workload import get_workload
-from services.intake.figures.queries import get_figures
 from services.intake.overview.queries import get_overview
 from services.intake.table.queries import get_table_page
 from tests.integration.intake.district import (
@@ -91,14 +89,6 @@ def test_an_overview_agrees_with_the_figures_and_with_the_weekly_report(intake: 
     reported(intake)
     found = seen(intake)
 
-    public = get_figures(intake.database, Context(correlation_id="t"), GetFigures(scope="community"))
-    of_community = next(each for each in public.groups if each.group == "c01")
-    completion = next(each for each in of_community.figures if each.figure == "completion")
-    (ranked,) = found.completion
-    assert (ranked.numerator, ranked.denominator) == (completion.numerator, completion.denominator) == (2, 4)
-    # Four cases are too few for a rank.
-    assert (ranked.rank, ranked.few) == (None, True)
-    assert (found.since, found.until) == (public.since, public.until)
     for periods in (found.days, found.months):
         last = periods[-1]
         assert (last.reported, last.headline, last.headline_closed) == (5, 4, 2)

@@ -8,16 +8,18 @@ import msgspec
 import pytest
 import sqlalchemy as sa
 
+from chassis.context import Context
 from chassis.local_time import to_local_day
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.dispatch.events import WorkOrderOffered
 from contracts.intake.commands.cases import ClassifyCase
-from contracts.intake.queries import GetOverview, GetWorkload
+from contracts.intake.queries import GetFigures, GetOverview, GetWorkload
 from contracts.intake.table import GetTablePage, ListExportedCases, TableFilters
 from contracts.intake.views.table import ExportedCase, TablePage
 from services.intake.case.access.disclosure import NOT_REDACTED_YET
 from services.intake.case.queries.workload import get_workload
+from services.intake.figures.queries import get_figures
 from services.intake.overview.queries import get_overview
 from services.intake.table.queries import get_table_page, list_case_ids, list_exported_cases
 from tests.integration.intake.district import (
@@ -102,13 +104,12 @@ def test_every_number_of_the_overview_is_the_total_of_its_view(intake: Intake) -
             views = ({"open": True}, {"due": "late"}, {"due": "today"})
             totals = [page(intake, **view, **{name: each.group}).total for view in views]
             assert totals == [each.open, each.late, each.today]
-    for figure, scope, rates in (
-        ("completion", "community", seen.completion),
-        ("on_time", "department", seen.on_time),
-    ):
-        assert any(rate.denominator > rate.numerator for rate in rates)
-        for rate in rates:
-            view = {"figure": figure, "scope": scope, "group": rate.group}
+    for figure, scope in (("completion", "community"), ("on_time", "department")):
+        groups = get_figures(intake.database, Context(correlation_id="t"), GetFigures(scope=scope)).groups
+        rates = {each.group: rate for each in groups for rate in each.figures if rate.figure == figure}
+        assert any(rate.denominator > rate.numerator for rate in rates.values())
+        for group, rate in rates.items():
+            view = {"figure": figure, "scope": scope, "group": group}
             behind = page(intake, **view)
             assert behind.total == rate.denominator
             assert sum(bool(row.counts) for row in behind.items) == rate.numerator
