@@ -1,4 +1,4 @@
-"""`./qiaotou people import` and `sample`: import persons and units of property from a file."""
+"""`./qiaotou people`: imports of persons and their property, and the key that encrypts them."""
 
 import json
 import sys
@@ -15,8 +15,11 @@ from contracts.registry.views.people import ImportKind
 from contracts.row_faults import describe_row_fault
 from ops.admin.people import PeopleAdmin
 from ops.cell import Cell
+from ops.commands.common import cell_option, format_restart_command, is_help, require_cell
 from ops.errors import OperatorError
+from ops.installation import COMMAND, adapt_commands
 from ops.runtime.display import Display
+from ops.runtime.hosts import check_all_stopped
 from services.registry.residents.imports.sample import build_sample
 
 _MAX_SHOWN = 10
@@ -31,7 +34,29 @@ _ENDS = {
 }
 
 
-@click.command("import")
+@click.group()
+@cell_option
+@click.pass_context
+def people(context: click.Context, folder: Path) -> None:
+    """Import persons and their property 居民信息, and manage the encryption of their data."""
+    if not is_help(context):
+        context.obj = require_cell(folder)
+
+
+@people.command("rotate-key")
+@click.pass_obj
+def rotate_key(cell: Cell) -> None:
+    """Create a new encryption key, which is used from the next start on."""
+    # A host that is still running could not read what a restarted one encrypts.
+    check_all_stopped(cell, "A new key")
+    version = cell.rotate_sealing_key()
+    click.echo(f"Key {version} is used from the next start on.")
+    click.echo(adapt_commands(f"Restart the cell: {format_restart_command(cell.folder)}"))
+    click.echo(f"Update the copy of the keys: {COMMAND} backup --keys FILE.")
+    click.echo("Existing records are encrypted with it in the background, a thousand persons a minute.")
+
+
+@people.command("import")
 @click.argument("path", metavar="FILE", type=_FILE)
 @click.option("--community", help="Import for one community, such as c02.  [default: the whole district]")
 @_KIND
@@ -64,7 +89,7 @@ def import_(
     sys.exit(0 if view.state is ImportState.DONE else 1)
 
 
-@click.command("sample")
+@people.command("sample")
 @click.argument("path", metavar="FILE", type=click.Path(path_type=Path))
 @_KIND
 def sample_(path: Path, kind: str) -> None:

@@ -132,7 +132,7 @@ def test_a_damaged_file_of_the_cell_is_no_traceback(cell: Cell, command: str) ->
 def test_only_a_cell_without_a_server_is_called_not_running(
     cell: Cell, monkeypatch: pytest.MonkeyPatch, error: Exception, words: str
 ) -> None:
-    monkeypatch.setattr(cli, "upgrade", Raising(error))
+    monkeypatch.setattr("ops.commands.upgrade.upgrade", Raising(error))
     said = invoked(cell, "upgrade")
     assert words in said
     assert ("not running" in said) == ("not running" in words)

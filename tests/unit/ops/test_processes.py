@@ -6,7 +6,7 @@ from click.testing import CliRunner
 
 from chassis.crypto.sealing import ColumnRef, Vault
 from ops.cell import Cell
-from ops.cli import people
+from ops.commands.people import people
 from ops.errors import OperatorError
 from ops.program import get_base_environment
 from ops.runtime.processes import Wiring, build_applications
