@@ -3,6 +3,7 @@
 import os
 import threading
 import time
+from collections.abc import Sequence
 from contextlib import suppress
 from functools import cache
 from itertools import count
@@ -69,6 +70,23 @@ def _build_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
 def _get_decoder(request: type[Request[Any]]) -> msgspec.json.Decoder[Any]:
     with _decoder_lock:
         return _build_decoder(request)
+
+
+def _decode[T](request: Request[T], body: bytes) -> T | RemoteRefusal:
+    reply = rpc.decode_reply(body)
+    if reply.error is None:
+        decoder: msgspec.json.Decoder[T] = _get_decoder(type(request))
+        return decoder.decode(reply.result)
+    problem = reply.error.problem
+    if problem is None:
+        return RemoteRefusal("internal", reply.error.exc_type)
+    return RemoteRefusal(problem.code, problem.detail, problem.fields)
+
+
+def _require_result[T](outcome: T | RemoteRefusal) -> T:
+    if isinstance(outcome, RemoteRefusal):
+        raise outcome
+    return outcome
 
 
 class _Call:
@@ -213,13 +231,28 @@ class RpcClient:
 
     def call[T](self, command: Command[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
         """Send a command and return its result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
-        key = naming.name_command_key(command.service, command.method)
-        return self._request(command, key, rpc.encode_request(command=command), context, timeout_s)
+        return _require_result(*self.call_all([command], context=context, timeout_s=timeout_s))
+
+    def call_all[T](
+        self, commands: Sequence[Command[T]], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S
+    ) -> list[T | RemoteRefusal]:
+        """Send commands to one service before awaiting any, so that they can share a transaction.
+
+        They must not depend on each other. Raises: ServiceUnavailable, NoAnswer.
+        """
+        messages = [
+            (naming.name_command_key(each.service, each.method), rpc.encode_request(command=each))
+            for each in commands
+        ]
+        replies = self._send_through_breaker(commands[0].service, messages, context, timeout_s)
+        return list(map(_decode, commands, replies, strict=True))
 
     def query[T](self, query: Query[T], *, context: Context, timeout_s: float = DEFAULT_TIMEOUT_S) -> T:
         """Return the answer to a query. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
         key = naming.name_query_key(query.service, query.method)
-        return self._request(query, key, rpc.encode_arguments(query), context, timeout_s)
+        message = (key, rpc.encode_arguments(query))
+        (reply,) = self._send_through_breaker(query.service, [message], context, timeout_s)
+        return _require_result(_decode(query, reply))
 
     def connected(self) -> bool:
         """Return whether the broker is reachable, connecting first if necessary."""
@@ -233,28 +266,15 @@ class RpcClient:
         if self._attempt is not None and self._attempt.session is not None:
             self._attempt.session.end(NoAnswer())
 
-    def _request[T](
-        self, request: Request[T], key: str, body: bytes, context: Context, timeout_s: float
-    ) -> T:
-        """Send a request and decode the result. Raises: RemoteRefusal, ServiceUnavailable, NoAnswer."""
-        reply = rpc.decode_reply(self._send_through_breaker(request.service, key, body, context, timeout_s))
-        if reply.error is None:
-            decoder: msgspec.json.Decoder[T] = _get_decoder(type(request))
-            return decoder.decode(reply.result)
-        problem = reply.error.problem
-        if problem is None:
-            raise RemoteRefusal("internal", reply.error.exc_type)
-        raise RemoteRefusal(problem.code, problem.detail, problem.fields)
-
     def _send_through_breaker(
-        self, service: str, key: str, body: bytes, context: Context, timeout_s: float
-    ) -> bytes:
+        self, service: str, messages: Sequence[tuple[str, bytes]], context: Context, timeout_s: float
+    ) -> list[bytes]:
         permit = self._breaker.begin(service)
         if permit is None:
             raise ServiceUnavailable("it does not answer, and somebody is trying already")
         answered, started = False, time.monotonic()
         try:
-            reply = self._send(key, body, context, min(timeout_s, TRIAL_S) if permit.is_trial else timeout_s)
+            replies = self._send(messages, context, min(timeout_s, TRIAL_S) if permit.is_trial else timeout_s)
             answered = True
         except NoAnswer:
             if permit.is_trial:
@@ -263,7 +283,7 @@ class RpcClient:
         finally:
             self._breaker.end(service, permit, answered=answered)
             _WAIT_SECONDS.labels(service).observe(time.monotonic() - started)
-        return reply
+        return replies
 
     def _leave_stale_connection(self) -> None:
         """In a cluster, use a new connection from now on.
@@ -274,38 +294,42 @@ class RpcClient:
         if self._is_cluster and self._attempt is not None and self._attempt.session is not None:
             self._attempt.session.retire()
 
-    def _send(self, key: str, body: bytes, context: Context, timeout_s: float) -> bytes:
-        """Publish a request and wait for the body of the reply."""
+    def _send(self, messages: Sequence[tuple[str, bytes]], context: Context, timeout_s: float) -> list[bytes]:
+        """Publish requests, each with its routing key, and wait for the bodies of the replies."""
         until = time.monotonic() + timeout_s
         if context.deadline is None:
             context = msgspec.structs.replace(context, deadline=time.time() + timeout_s)
         else:
             until = min(until, time.monotonic() + context.deadline - time.time())
         session = self._get_session(until - time.monotonic())
-        correlation_id = f"{next(_numbers):x}"
-        call = session.calls[correlation_id] = _Call()
-        left = until - time.monotonic()
+        calls = {f"{next(_numbers):x}": _Call() for _ in messages}
+        session.calls.update(calls)
         try:
-            session.link.publish(
-                body,
-                exchange=naming.RPC_EXCHANGE,
-                routing_key=key,
-                mandatory=True,
-                headers={**context.to_headers(), rpc.SEVERAL_REPLIES: True},
-                content_type="application/json",
-                delivery_mode=TRANSIENT,
-                # The broker drops an expired request, so it is never carried out minutes later.
-                expiration=max(0.001, left),
-                reply_to=session.reply_to,
-                correlation_id=correlation_id,
-            )
+            for correlation_id, (key, body) in zip(calls, messages, strict=True):
+                session.link.publish(
+                    body,
+                    exchange=naming.RPC_EXCHANGE,
+                    routing_key=key,
+                    mandatory=True,
+                    headers={**context.to_headers(), rpc.SEVERAL_REPLIES: True},
+                    content_type="application/json",
+                    delivery_mode=TRANSIENT,
+                    # The broker drops an expired request, so it is never carried out minutes later.
+                    expiration=max(0.001, until - time.monotonic()),
+                    reply_to=session.reply_to,
+                    correlation_id=correlation_id,
+                )
         except LINK_ERRORS as error:
             session.end(NoAnswer())
+            if correlation_id != next(iter(calls)):
+                # The earlier requests may have been delivered.
+                raise NoAnswer from error
             raise ServiceUnavailable("the broker is away") from error
         try:
-            return call.wait(max(0.0, until - time.monotonic()))
+            return [each.wait(max(0.0, until - time.monotonic())) for each in calls.values()]
         finally:
-            session.calls.pop(correlation_id, None)
+            for correlation_id in calls:
+                session.calls.pop(correlation_id, None)
 
     def _get_session(self, seconds: float) -> _Session:
         """Return the broker connection, connecting first if necessary. Raises: ServiceUnavailable."""

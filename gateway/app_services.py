@@ -1,7 +1,7 @@
 """The per-process objects that routes share, and helpers for calling services from a route."""
 
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Protocol, cast
 
@@ -11,6 +11,7 @@ from flask import Flask, current_app, g, request
 from chassis.context import Context
 from chassis.data.engine import Database
 from chassis.principal import Principal
+from chassis.rpc_client import RemoteRefusal
 from contracts.registry.views.district import DistrictView
 from contracts.rpc import Command, Query
 from contracts.vocabulary import Name
@@ -59,6 +60,11 @@ class Rpc(Protocol):
 
     def call[T](self, command: Command[T], *, context: Context, timeout_s: float = TIMEOUT_S) -> T:
         """Send a command and return its receipt."""
+
+    def call_all[T](
+        self, commands: Sequence[Command[T]], *, context: Context, timeout_s: float = TIMEOUT_S
+    ) -> list[T | RemoteRefusal]:
+        """Send independent commands to one service together, and return each receipt or refusal."""
 
     def query[T](self, query: Query[T], *, context: Context, timeout_s: float = TIMEOUT_S) -> T:
         """Return the answer to a query."""
@@ -162,6 +168,13 @@ def principal() -> Principal:
 def send_command[T](command: Command[T], *, timeout_s: float = TIMEOUT_S) -> T:
     """Send a command on behalf of the caller and return its receipt."""
     return app_services().rpc.call(command, context=context(timeout_s), timeout_s=timeout_s)
+
+
+def send_commands[T](commands: Sequence[Command[T]], *, timeout_s: float) -> list[T | RemoteRefusal]:
+    """Send independent commands to one service on behalf of the caller; return each receipt or refusal."""
+    if not commands:
+        return []
+    return app_services().rpc.call_all(commands, context=context(timeout_s), timeout_s=timeout_s)
 
 
 def send_query[T](query: Query[T], *, timeout_s: float = TIMEOUT_S) -> T:

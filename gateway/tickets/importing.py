@@ -30,7 +30,7 @@ from contracts.procedures import Procedure
 from contracts.registry.commands.people import NoteCaller
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import ListCategories, ListDepartments, ListPlaces
-from gateway.app_services import send_command, send_query
+from gateway.app_services import send_command, send_commands, send_query
 from gateway.emergencies import get_current_places
 from gateway.http.headers import derived_id
 from gateway.tickets import parsing, planning
@@ -51,6 +51,8 @@ from gateway.tickets.sheet import Sheet, build_column_mapping
 _WITHIN_S = 20.0
 # With the longest texts, these still fit into one message; and reports wait for one such part at most.
 _BATCH_SIZE, _BATCH_TIMEOUT_S = 200, 30.0
+# Tickets that are sent together share a transaction, in intake and in each service that hears of them.
+_TICKETS_AT_ONCE = 50
 _OF_ROW = frozenset({"invalid", "unknown_grid", "text_too_short", "text_too_long"})
 _MAX_FAULTS, _SAMPLES = 2_000, 20
 _Change = UpdateTicket | ReturnTicket | AddTicketChanges | ChangeTicketDeadline
@@ -132,16 +134,19 @@ def _run_import(
     """Send the plan's commands until the time is up, and report what was done and what is left."""
     waiting = {each.ticket.row: each for each in entries}
     pending = {each.row: each for each in changes if _list_commands(each)}
-    # A row is finished before the next begins, so that it is either done or left.
+    independent = {row for row, each in waiting.items() if each.is_independent and row not in pending}
+    # Rows are finished before the next ones begin, so that each is either done or left.
     rows, until = deque(dict.fromkeys((*waiting, *pending))), time.monotonic() + _WITHIN_S
     done, sent = list[tuple[Entry, TicketReceipt]](), list[object]()
     returned = list[ReturnedTicket | None]()
     while rows and (not (done or sent) or time.monotonic() < until):
-        row = rows.popleft()
-        if entry := waiting.pop(row, None):
-            if (receipt := _import_entry(entry, placing, key, faults)) is None:
+        part = [row := rows.popleft()]
+        while rows and len(part) < _TICKETS_AT_ONCE and independent.issuperset((row, rows[0])):
+            part.append(rows.popleft())
+        if sending := [waiting.pop(each) for each in part if each in waiting]:
+            if not (imported := _import_entries(sending, placing, key, faults)):
                 continue
-            done.append((entry, receipt))
+            done += imported
         for command in _list_commands(change) if (change := pending.get(row)) else ():
             sent.append(command)
             if not isinstance(command, ReturnTicket):
@@ -213,12 +218,33 @@ def _list_waiting_dangers(entries: Sequence[Entry]) -> tuple[WaitingDanger, ...]
     )
 
 
-def _import_entry(
-    entry: Entry, placing: Placing, key: UUID, faults: list[SheetFault]
-) -> TicketReceipt | None:
-    """Send a row to intake as a ticket or a danger. If it is invalid, add a fault and return None."""
+def _import_entries(
+    entries: Sequence[Entry], placing: Placing, key: UUID, faults: list[SheetFault]
+) -> list[tuple[Entry, TicketReceipt]]:
+    """Send rows to intake as tickets or dangers, and return those that it took. Add a fault for any other."""
+    ids = {
+        ticket.row: derived_id(key, f"danger {ticket.row}" if danger else f"ticket {ticket.number}")
+        for ticket, _, danger in entries
+    }
+    callers = _note_callers([each.ticket for each in entries if each.planned.is_new], ids, faults)
+    commands = [
+        _build_import(each, placing, ids[each.ticket.row], callers.get(each.ticket.row)) for each in entries
+    ]
+    imported = []
+    for entry, outcome in zip(entries, send_commands(commands, timeout_s=_BATCH_TIMEOUT_S), strict=True):
+        if not isinstance(outcome, RemoteRefusal):
+            imported.append((entry, outcome))
+        elif outcome.code in _OF_ROW:
+            faults.append(SheetFault(row=entry.ticket.row, cause=SheetCause.REFUSED))
+        else:
+            raise outcome
+    return imported
+
+
+def _build_import(
+    entry: Entry, placing: Placing, command_id: UUID, caller: UUID | None
+) -> ImportTicket | RaiseTicketDanger:
     ticket, planned, danger = entry
-    command_id = derived_id(key, f"danger {ticket.row}" if danger else f"ticket {ticket.number}")
     place = placing.place(ticket)
     command = ImportTicket(
         command_id=command_id,
@@ -230,7 +256,7 @@ def _import_entry(
         mention=place.mention or msgspec.UNSET,
         text=ticket.text,
         address=ticket.address,
-        caller=_note_caller(ticket, derived_id(command_id, "caller"), faults) if planned.is_new else None,
+        caller=caller,
         confidential=ticket.confidential,
         place_in_doubt=place.in_doubt,
         displaces=planned.displaces or msgspec.UNSET,
@@ -240,22 +266,15 @@ def _import_entry(
         source=ticket.source or msgspec.UNSET,
         kind=ticket.kind or msgspec.UNSET,
     )
-    try:
-        if danger is None:
-            return send_command(command)
-        raising = RaiseTicketDanger(
-            command_id=command_id,
-            row=command,
-            passages=danger.index_passages(owns_number=planned.owner == ticket.row),
-            owns_number=planned.owner == ticket.row,
-            fingerprint=danger.fingerprint,
-        )
-        return send_command(raising)
-    except RemoteRefusal as refusal:
-        if refusal.code not in _OF_ROW:
-            raise
-        faults.append(SheetFault(row=ticket.row, cause=SheetCause.REFUSED))
-        return None
+    if danger is None:
+        return command
+    return RaiseTicketDanger(
+        command_id=command_id,
+        row=command,
+        passages=danger.index_passages(owns_number=planned.owner == ticket.row),
+        owns_number=planned.owner == ticket.row,
+        fingerprint=danger.fingerprint,
+    )
 
 
 def _has_bad_phone(ticket: TicketRow) -> bool:
@@ -269,23 +288,31 @@ def _has_bad_phone(ticket: TicketRow) -> bool:
         return True
 
 
-def _note_caller(ticket: TicketRow, caller_id: UUID, faults: list[SheetFault]) -> UUID | None:
-    """Record the ticket's caller with registry; return the caller's id, or None without a valid phone.
+def _note_callers(
+    tickets: Sequence[TicketRow], command_ids: Mapping[int, UUID], faults: list[SheetFault]
+) -> dict[int, UUID]:
+    """Record callers with registry, if need be without their names, and return their ids by row.
 
     An invalid number is added to `faults` but does not stop the import. Cities often mask the number, and the
     ticket must still be handled.
     """
-    if ticket.phone is None:
-        return None
-    for name in dict.fromkeys((ticket.name, None)):
-        try:
-            noting = NoteCaller(command_id=caller_id, caller_id=caller_id, phone=ticket.phone, name=name)
-            return send_command(noting).caller
-        except RemoteRefusal as refusal:
-            if refusal.code != "invalid":
-                raise
-    faults.append(SheetFault(row=ticket.row, cause=SheetCause.PHONE))
-    return None
+    noting, callers = {}, {}
+    for each in (each for each in tickets if each.phone is not None):
+        new_id = derived_id(command_ids[each.row], "caller")
+        noting[each.row] = NoteCaller(command_id=new_id, caller_id=new_id, phone=each.phone, name=each.name)
+    while noting:
+        outcomes = send_commands(list(noting.values()), timeout_s=_BATCH_TIMEOUT_S)
+        sent, noting = noting, {}
+        for (row, command), outcome in zip(sent.items(), outcomes, strict=True):
+            if not isinstance(outcome, RemoteRefusal):
+                callers[row] = outcome.caller
+            elif outcome.code != "invalid":
+                raise outcome
+            elif command.name is not None:
+                noting[row] = msgspec.structs.replace(command, name=None)
+            else:
+                faults.append(SheetFault(row=row, cause=SheetCause.PHONE))
+    return callers
 
 
 def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_run: bool) -> SheetReport:

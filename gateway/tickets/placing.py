@@ -61,6 +61,11 @@ class Entry(NamedTuple):
     planned: PlannedRow
     danger: DangerRow | None
 
+    @property
+    def is_independent(self) -> bool:
+        """Whether the row is a new ticket that neither needs nor changes the case of another."""
+        return not (self.danger or self.planned.displaces or self.planned.quotes)
+
 
 def list_entries(
     plan: ImportPlan, tickets: Mapping[int, TicketRow], dangers: Mapping[int, DangerRow], placing: Placing

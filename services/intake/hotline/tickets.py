@@ -51,8 +51,10 @@ from services.intake.case.model.states import STILL_OPEN, State
 from services.intake.case.model.validation import clean_text
 from services.intake.case.steps.later_danger import is_live
 from services.intake.case.store import reads
+from services.intake.case.store.repository import OF_CASE
 from services.intake.case.store.saving import load_for_command
 from services.intake.hotline.deadlines import advance_deadline
+from services.intake.reference.repository import PlaceStore, filter_valid_codes
 from services.visibility import get_visibility
 
 metadata = sa.MetaData()
@@ -375,7 +377,15 @@ def _choose_outcome(case: Case, main: Case) -> ReturnOutcome:
 
 
 COMMANDS = (
-    command(ImportTicket, import_ticket),
+    command(
+        ImportTicket,
+        import_ticket,
+        loads=(
+            (Tickets, lambda command: normalise_ticket_number(command.ticket.replace("\0", ""))),
+            OF_CASE,
+            (PlaceStore, lambda command: filter_valid_codes(command.grid)),
+        ),
+    ),
     command(ChangeTicketDeadline, change_deadline),
     command(UpdateTicket, update_ticket),
 )

@@ -170,6 +170,19 @@ def test_replies_in_one_message_reach_each_who_asked(house: Any) -> None:
     assert found == [Thing(0), Thing(1), Thing(2)]
 
 
+def test_commands_that_are_sent_together_wait_for_no_reply_and_are_refused_each_by_itself(house: Any) -> None:
+    requests: list[dict[str, Any]] = []
+
+    def together(link: AnsweringLink, request: dict[str, Any]) -> None:
+        requests.append(request)
+        if len(requests) == 2:
+            link.reply_to_all(requests, [rpc.encode_refusal(Conflict()), OK])
+
+    commands = [Bump(command_id=uuid4()) for _ in range(2)]
+    refused, done = house(together).client.call_all(commands, context=ASKED, timeout_s=1)
+    assert (refused.code, done) == ("conflict", Thing(3))
+
+
 def test_a_message_that_nobody_can_read_ends_no_connection(house: Any) -> None:
     there = house(replying(OK))
     there.client.query(GetThing(), context=ASKED)

@@ -12,7 +12,7 @@ import msgspec
 
 from chassis.context import Context
 from chassis.refusal import NotFound
-from chassis.rpc_client import ServiceUnavailable
+from chassis.rpc_client import RemoteRefusal, ServiceUnavailable
 from contracts.appointments import Appointment
 from contracts.registry.views.sessions import SessionEnd
 from contracts.rpc import Command, Query
@@ -62,6 +62,17 @@ class FakeRpc:
         read = msgspec.json.decode(msgspec.json.encode(command), type=type(command))
         asked = Asked(command.service, command.method, context, {}, command=read)
         return self._answer(asked, command.answer_type())
+
+    def call_all[T](
+        self, commands: list[Command[T]], *, context: Context, timeout_s: float = 5.0
+    ) -> list[T | RemoteRefusal]:
+        outcomes: list[T | RemoteRefusal] = []
+        for each in commands:
+            try:
+                outcomes.append(self.call(each, context=context, timeout_s=timeout_s))
+            except RemoteRefusal as refusal:
+                outcomes.append(refusal)
+        return outcomes
 
     def query[T](self, query: Query[T], *, context: Context, timeout_s: float = 5.0) -> T:
         assert timeout_s > 0

@@ -65,14 +65,13 @@ class InlineCell(RpcClient):
             if exchange == EVENTS_EXCHANGE:
                 yield Inbound(bytes(body), "", kind, {})
 
-    def _send_through_breaker(self, service, key, body, context, _timeout_s):
-        headers = context.to_headers()
-        message, database = Inbound(body, "", key, headers), self.databases[service]
-        self.messages["requests"] += 1
+    def _send_through_breaker(self, service, messages, context, _timeout_s):
+        batch = [Inbound(body, "", key, context.to_headers()) for key, body in messages]
+        self.messages["requests"] += len(batch)
         with self.running(service):
-            if ".commands." in key:
-                return self._services[service].COMMANDS.process(database, [message])[0]
-            return self._services[service].QUERIES.process(database, message)
+            if ".commands." in batch[0].routing_key:
+                return self._services[service].COMMANDS.process(self.databases[service], batch)
+            return [self._services[service].QUERIES.process(self.databases[service], *batch)]
 
 
 class InlineClient(Client):

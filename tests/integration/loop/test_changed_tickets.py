@@ -140,3 +140,12 @@ def test_an_import_that_stops_halfway_counts_each_ticket_once(desk, monkeypatch)
     reports = [send(desk, *tickets) for _ in tickets]
     counts = [(each["new"], each["known"], each["left"], len(each["returned"])) for each in reports]
     assert counts == [(1, 0, 2, 1), (1, 1, 1, 1), (1, 2, 0, 1)]
+
+
+def test_new_tickets_go_in_together_and_a_bad_phone_or_name_concerns_only_its_row(desk, monkeypatch):
+    monkeypatch.setattr(importing, "_WITHIN_S", 0)
+    callers = [("王女士", "12070000001"), ("李先生", "139****0002"), ("王" * 200, "12070000003")]
+    tickets = [{"number": uuid4().hex, "text": "长椅断了", "name": n, "phone": p} for n, p in callers]
+    report = send(desk, *tickets)
+    faults = [(each["row"], each["cause"]) for each in report["faults"]]
+    assert (report["new"], report["left"], faults) == (3, 0, [(2, "phone")])

@@ -17,5 +17,5 @@ def test_the_wait_for_a_stalled_service_is_counted(monkeypatch):
     client = RpcClient("")
     monkeypatch.setattr(client, "_send", stall)
     with pytest.raises(NoAnswer):
-        client._send_through_breaker("stalled", "", b"", Context(correlation_id="1"), 1)
+        client._send_through_breaker("stalled", [("", b"")], Context(correlation_id="1"), 1)
     assert REGISTRY.get_sample_value("qiaotou_rpc_wait_seconds_sum", {"service": "stalled"}) >= 0.05
