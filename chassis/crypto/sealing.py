@@ -62,6 +62,7 @@ class Vault:
         self._keys = keys
         self._index_key = index_key
         self._ciphers: dict[bytes, AESGCM] = {}
+        self._index_keys: dict[int, bytes] = {}
         self.version = max(keys)
         self.periods = periods
 
@@ -112,6 +113,7 @@ class Vault:
         """Record that all data is re-encrypted with the key of `period`, and destroy the obsolete keys."""
         if self.periods is not None and self.periods.settle(period):
             self._ciphers.clear()
+            self._index_keys.clear()
 
     def seal(self, text: str, column_ref: ColumnRef) -> bytes:
         """Encrypt a value that is stored at `column_ref`."""
@@ -173,7 +175,10 @@ class Vault:
         return tuple(_hash_with_key(key, text, column) for key in keys)
 
     def _derive_index_key(self, periods: PeriodKeys, period: int) -> bytes:
-        return hmac.digest(self._index_key, periods.derive_key(period), sha256)
+        of_period = periods.derive_key(period)
+        if period not in self._index_keys:
+            self._index_keys[period] = hmac.digest(self._index_key, of_period, sha256)
+        return self._index_keys[period]
 
     def recipient(self) -> Recipient:
         """Return the key pair for files sent to this vault; all its processes derive the same one."""

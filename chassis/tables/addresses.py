@@ -1,6 +1,7 @@
 """Reads addresses as people write them: `幸福小区三栋2单元101室`, `3#2-101`, `河边平房3排5号`. Pure."""
 
 import re
+from functools import lru_cache
 from typing import NamedTuple
 
 from chassis.folding import fold_text
@@ -35,10 +36,13 @@ _FLAT = re.compile(
     f"((?:负|半?地下室?|附|{_SIDE})?{_LABEL}(?:(?:[-附之]|号附){_LABEL})?(?:{_SIDE})?|{_SIDE}|半?地下室|阁楼)"
     "(?:号?[室户房院]|[号门#])?"
 )
+_LOST = re.compile("[?？\ufffd]")
 _REMARK = re.compile(r"\([^()]*\)$")
 # What a spreadsheet makes of 3-2-1 and of 2-1.
 _DATE = re.compile(r"(19|20)\d\d[-/]\d\d?[-/]\d\d?( 0?0:00(:00)?)?|\d\d?月\d\d?日")
 _MIN_DIGITS_WITH_FLOOR = 3
+# The rows of a roster repeat the same few estates, doorways and flats.
+_per_part = lru_cache(maxsize=4096)
 
 BUILDING = "号楼"
 _PUNCTUATION = re.compile(r"[^\w#]+")
@@ -84,7 +88,7 @@ def join_address(start: str, building: str = "", doorway: str = "", flat: str = 
     cells = (start, building, doorway, flat)
     if any(len(each) > MAX_ADDRESS_CHARS for each in cells):
         raise Unreadable("length")
-    if any("?" in to_half_width(each) or "\ufffd" in each for each in cells):
+    if _LOST.search("".join(cells)):
         raise Unreadable("character_lost")
     if any(_DATE.fullmatch(each) for each in cells):
         raise Unreadable("address_is_a_date")
@@ -132,11 +136,13 @@ def parse_address(text: str) -> Address:
     return Address(estate, number, *_split_doorway_and_flat(parts["rest"].strip("-")), kind=kind)
 
 
+@_per_part
 def _parse_estate(text: str) -> str:
     text = re.sub("(?<![0-9A-Z])-|-(?![0-9A-Z])", "", text)
     return re.sub(f"({_LABEL})(?:号?[栋幢]楼?|#楼?)附$", r"\1号楼附", text)
 
 
+@_per_part
 def _split_doorway_and_flat(text: str) -> tuple[str, str]:
     """Return the doorway and the flat in the part of an address after its building."""
     found = _DOORWAY.fullmatch(text) or _SHORT_DOORWAY.fullmatch(text)
@@ -181,6 +187,7 @@ def parse_doorway(name: str) -> str:
     return convert_to_digits(found["way"] if found else name if _IS_LABEL.fullmatch(name) else "")
 
 
+@_per_part
 def make_estate_key(estate: str) -> str:
     """Return a key that all spellings of an estate's name share, such as `桥头一区` and `桥头1区小区`."""
     return convert_to_digits(fold_text(estate).replace("小区", ""))

@@ -105,7 +105,8 @@ def normalise_code(text: str) -> str:
 
 def normalise_name(text: str) -> str:
     """Return a name without the spaces used to align short names: `李 明` becomes `李明`."""
-    return _DOT.sub("·", _GAP.sub("", " ".join(to_half_width(text).split())))
+    plain = to_half_width(text)
+    return plain if plain.isalpha() else _DOT.sub("·", _GAP.sub("", " ".join(plain.split())))
 
 
 def normalise_number(text: str) -> str:

@@ -46,6 +46,7 @@ class Wording:
     def __init__(self, *words: str) -> None:
         either = "|".join(words)
         self.mention = re.compile(rf"(已经?)?(?<!未)({either})|(?<!\w)[故亡](?!\w)")
+        self.hint = re.compile(f"{either}|[故亡]")
         self.statement = re.compile(rf"[-\d./年月日]*(已经?)?({either}|故|亡)(注销)?")
 
 
@@ -96,6 +97,10 @@ class PresenceReader:
 
     def read(self, line: Line) -> tuple[Line, Absence | None]:
         """Return the row without any note after its name, and the clearest sign that the person is gone."""
+        # Nearly every row of a plain list mentions nothing at all.
+        written = "|".join(line.cells[each].text for each in line.cells.keys() & {self._name, *_LENIENT})
+        if not self._columns and not self._wording.hint.search(compact(written).lower()):
+            return line, None
         texts = [*self.iter_notes(line), *((each, line.text(each) or "") for each in _LENIENT)]
         name, note = self._split_name(line.text(self._name) or "")
         if note:

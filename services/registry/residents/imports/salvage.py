@@ -29,6 +29,9 @@ def salvage(
         if get_column_role(each) == "remark"
     ]
     for line in lines:
+        if not remarks and "birthday" not in line.cells:
+            yield line
+            continue
         cells = dict(line.cells)
         if "birthday" in cells and _has_damaged_number(line):
             del cells["id_number"]

@@ -5,7 +5,6 @@ from datetime import date
 
 _FORM = re.compile(r"[1-9][0-9]{5}[0-9]{8}[0-9]{3}[0-9X]")
 _OLD_FORM = re.compile(r"[1-9][0-9]{14}")
-_WEIGHTS = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 _CHECK = "10X98765432"
 # An unassigned region code: such numbers belong to nobody.
 DEMO_PREFIX = "99"
@@ -13,8 +12,8 @@ DEMO_PREFIX = "99"
 
 def compute_check_digit(first_seventeen: str) -> str:
     """Return the eighteenth character according to ISO 7064 MOD 11-2."""
-    total = sum(int(digit) * weight for digit, weight in zip(first_seventeen, _WEIGHTS, strict=True))
-    return _CHECK[total % 11]
+    # The weights are the powers of 2 modulo 11, and so are the place values of base 13.
+    return _CHECK[2 * int(first_seventeen, 13) % 11]
 
 
 def convert_to_18_digits(text: str) -> str:

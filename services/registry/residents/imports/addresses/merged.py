@@ -23,7 +23,8 @@ def fill_addresses(lines: Sequence[Line], *, homes: bool) -> list[Line]:
     the row is that of a head of household.
     """
     lines = YieldingList(lines)
-    used = [name for name in ADDRESS if any(name in line.cells for line in lines)]
+    present = set[str]().union(*(line.cells for line in lines))
+    used = [name for name in ADDRESS if name in present]
     if not used:
         return lines
     merged = _find_merged_columns(lines, used)
@@ -42,7 +43,7 @@ def fill_addresses(lines: Sequence[Line], *, homes: bool) -> list[Line]:
             elif cell is not None and cell != above.get(name):
                 is_same = False
         above = cells
-        filled.append(line._replace(cells=cells))
+        filled.append(line if cells == line.cells else line._replace(cells=cells))
     return filled
 
 

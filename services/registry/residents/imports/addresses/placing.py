@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping
+from functools import cache, partial
 from typing import NamedTuple
 
 from chassis.tables.addresses import (
@@ -71,9 +72,15 @@ def resolve_homes(
     """
     wanted: dict[Written, _Wanted] = {}
     refused: dict[Written, Unreadable] = {}
+    # Thousands of homes share a few communities and grids.
+    find_area = cache(partial(_find_area, directory.areas, community))
     for written in iter_yielding(dict.fromkeys(rows.values())):
         try:
-            wanted[written] = _locate_row(written, directory.areas, community, estates or {})
+            named, address = _parse_address(written, directory.areas)
+            if estates and (meant := estates.get(address.estate)):
+                address = address._replace(estate=_join_cells(meant))
+            area = Written(written.community, written.grid, street=written.street)
+            wanted[written] = _Wanted(address, *find_area(tuple(named), area))
         except Unreadable as error:
             refused[written] = error
     finder, homes = _Finder(directory, wanted.values()), dict[Written, str]()
@@ -93,32 +100,32 @@ def _rank_by_missing_parts(wanted: _Wanted) -> tuple[bool, ...]:
     return not wanted.address.estate, wanted.grid is None, not wanted.address.doorway
 
 
-def _locate_row(written: Written, areas: Areas, own: str | None, estates: Mapping[str, str]) -> _Wanted:
-    """Parse a row's address, and determine its community and grid as far as the row names them."""
-    named, address = _parse_address(written, areas)
-    if meant := estates.get(address.estate):
-        address = address._replace(estate=_join_cells(meant))
+def _find_area(
+    areas: Areas, own: str | None, named: tuple[str, ...], written: Written
+) -> tuple[str | None, str | None]:
+    """Return the community and grid as far as a row names them, in its cells or as `named` in its address."""
+    street = written.street[:MAX_ADDRESS_CHARS]
     if written.community:
         found = areas.names.find_communities(written.community[:MAX_ADDRESS_CHARS])
-        named = [each.code for each in areas.names.keep_in_street(found, written.street[:MAX_ADDRESS_CHARS])]
+        named = tuple(each.code for each in areas.names.keep_in_street(found, street))
         if not named:
             raise _Unplaced(COMMUNITY, "no_such_community")
     if own is not None and named and own not in named:
         raise _Unplaced(COMMUNITY, "another_community")
     if own is None and len(named) > 1:
         raise _Unplaced(COMMUNITY, "street_needed")
-    community = own or _get_if_single(named) or _get_if_single(list(areas.communities))
+    community = own or _get_if_single(named) or _get_if_single(tuple(areas.communities))
     if not written.grid:
-        return _Wanted(address, community, None)
+        return community, None
     grids = areas.names.find_grids(written.grid[:MAX_ADDRESS_CHARS], community=community)
-    grids = areas.names.keep_in_street(grids, written.street[:MAX_ADDRESS_CHARS])
+    grids = areas.names.keep_in_street(grids, street)
     if len(grids) != 1:
         is_open = community is None and bool(grids)
         raise _Unplaced(COMMUNITY, "community_needed") if is_open else _Unplaced(GRID, "no_such_grid")
-    return _Wanted(address, grids[0].parent, grids[0].code)
+    return grids[0].parent, grids[0].code
 
 
-def _get_if_single(codes: list[str]) -> str | None:
+def _get_if_single(codes: tuple[str, ...]) -> str | None:
     return codes[0] if len(codes) == 1 else None
 
 
