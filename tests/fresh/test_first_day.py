@@ -118,7 +118,6 @@ def go_live(new: NewDistrict, page: Page) -> dict[str, str]:
 
     press(page, "下一步：社区和网格")
     page.get_by_label("社区和网格名单").set_input_files(new.file("网格.csv", PLACES.encode("gbk")))
-    press(page, "检查文件")
     page.get_by_text(re.compile(r"将新增 ?2 ?个社区、3 ?个网格")).wait_for()
     check(page)
     press(page, "全部导入")

@@ -23,7 +23,6 @@ async function checkFile(job: object): Promise<Element> {
   mount(page, FileImport)
   const input = page.querySelector<HTMLInputElement>('[type=file]')!
   await chooseFiles(input, new File(['a'], 'a.csv'))
-  page.querySelector('form')!.dispatchEvent(new Event('submit'))
   return page
 }
 
@@ -35,7 +34,7 @@ test('a preview says how many changes it does not list', async () => {
 test('a refused file shows each faulty row, and counts the rest', async () => {
   const [refusal, other] = ['第2行', '第9行'].map(detail => ({ detail, fields: {} }))
   const page = await checkFile({ state: 'refused', refusal, more_refusals: [other], unlisted_refusals: 3 })
-  await waitFor(() => expect(page.textContent).toMatch(/第2行.*第9行.*另有3处.*有5处错误/s))
+  await waitFor(() => expect(page.textContent).toMatch(/有5处错误.*第2行.*第9行.*另有3处/s))
 })
 
 test('a number with a new meaning is pointed out, and a whole group gets one time limit', async () => {

@@ -91,7 +91,7 @@ test('slipped phones are answered before the import, all at once and with except
   const { yes, no } = rosterWords.questions.phones_slipped!.options
   await press(yes!)
   await press(no!, 2)
-  await press(t.checkAgain)
+  await press('确认并重新检查')
   expect(onAnswer.mock.calls[0]![0].answers).toEqual({ phones_slipped: 'yes', '3.phone.phones_slipped': 'no' })
 })
 

@@ -117,12 +117,11 @@ test('a file is refused by its row, and a corrected one is checked before it cou
     '/reference/jobs': { state: 'refused', refusal: { detail: '第2行：没有填写社区', fields: {} } } as object,
   }
   const { attach, press, says, sends } = open(FileImport, answers)
-  await attach('文件', FILE)
-  await press('检查文件')
+  await attach('[type=file]', FILE)
   await says('第2行：没有填写社区')
   const communities = [{ name_zh: '东凤社区', is_new: true, grids: ['东凤社区第一网格', '东凤社区第二网格'] }]
   answers['/reference/jobs'] = { state: 'done', outcome: { changed: 3, communities, others: [] } }
-  await press('检查文件')
+  await attach('[type=file]', FILE)
   await says('第一网格、第二网格')
   await press('全部导入')
   await says('已导入 1 个社区、2 个网格')

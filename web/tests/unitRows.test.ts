@@ -52,12 +52,11 @@ test('matches that are made and taken back go with every later request', async (
   const expectSent = async (same: object) => {
     const getLast = () => server.received.filter(each => each.method === 'POST').pop()!.body as FormData
     await waitFor(() => expect(JSON.parse(getLast().get('units') as string)).toEqual({ same }))
-    await waitFor(() => expect(page.querySelector('progress')).toBeNull())
+    await waitFor(() => expect(page.textContent).not.toContain('正在处理'))
   }
   mount(page, FileImport, { only: 'units' })
   const input = page.querySelector<HTMLInputElement>('[type=file]')!
   await chooseFiles(input, new File(['a'], 'a.csv'))
-  page.querySelector('form')!.dispatchEvent(new Event('submit'))
 
   await press('采用建议：市场和食品监管分局')
   await expectSent({ SCJ: 2 })

@@ -62,7 +62,6 @@ const zh = {
   understood: '知道了',
   ringCaller: '查看来电人电话',
   resume: '继续导入',
-  working: '正在处理…',
   left: (n: number): string => `还剩${n}行，请不要关闭页面。`,
   take: (n: number): string => `导入${n}行`,
   results: '下载带办理结果的表',
@@ -98,7 +97,6 @@ const zh = {
   badPhones: (rows: number[]): string => `第${rows.join('、')}行的电话不完整或不止一个。`,
   correctPhones: '能改的请先改好，再选一次文件。不改也能导入，但不记电话，以后也补不上。',
   phonesDropped: '已导入，但没有记下电话；回访请通过市平台。',
-  moreFaults: (count: number): string => `后面还有${count}处。改好这些再选一次文件，就能看到。`,
   samples: (shown: number, rows: number): string =>
     shown < rows ? `读到的内容：共${rows}行，这里是前${shown}行` : '读到的内容',
   notMatched: '未对上',
@@ -217,7 +215,6 @@ const en: typeof zh = {
   understood: 'Dismiss',
   ringCaller: 'Show the caller’s number',
   resume: 'Continue',
-  working: 'Working…',
   left: n => `${n} to go; keep this page open.`,
   take: n => (n === 1 ? 'Import one row' : `Import ${n} rows`),
   results: 'Download it with the results',
@@ -258,7 +255,6 @@ const en: typeof zh = {
   correctPhones:
     'Correct what you can and choose the file again. Otherwise they are imported without a phone, which cannot be added later.',
   phonesDropped: 'They were imported without a phone: call back through the city.',
-  moreFaults: count => `There are ${count} more. Correct these and choose the file again to see them.`,
   samples: (shown, rows) => (shown < rows ? `As read: the first ${shown} of ${rows} rows` : 'As read'),
   notMatched: 'No match',
   row: n => `Row ${n}:`,

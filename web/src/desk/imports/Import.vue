@@ -24,13 +24,15 @@ import {
   job,
   clearImport,
   restoreImport,
-  type ImportAnswers,
+  type ImportFile,
 } from './job'
 import { gridWithCommunity } from './preview'
 import { t } from './words'
 
 // Imports a spreadsheet of people or flats: a dry run first, then a background job.
 
+// With `skip_faulty`, the valid rows are counted even if others have errors.
+const CHECK = { dry_run: true, skip_faulty: true }
 const UndoFirst = defineAsyncComponent(() => import('./undo/UndoFirst.vue'))
 const emit = defineEmits<{ saved: []; undo: [clash: ClashingImport] }>()
 const source = shallowRef<ImportSource>()
@@ -72,12 +74,15 @@ watch(runningState, (state, previousState) => {
   emit('saved')
 })
 
+async function start(file: ImportFile, mode = CHECK) {
+  await startImport(file, mode)
+  void pollImport(polling.signal)
+}
+
 async function check(next: ImportSource) {
   source.value = next
   await clearImport()
-  // With `skip_faulty`, the valid rows are counted even if others have errors.
-  await startImport({ source: next, ...options }, { dry_run: true, skip_faulty: true })
-  void pollImport(polling.signal)
+  await start({ source: next, ...options })
 }
 
 /** A preview follows the options and the register. After an import, options are meant for the next sheet or file. */
@@ -92,15 +97,7 @@ function remap(columns: Record<string, string>) {
   return check({ ...source.value!, columns: { ...Object.fromEntries(kept), ...columns } })
 }
 
-async function checkAgain(answers: ImportAnswers) {
-  await startImport({ ...checkedFile.value!, ...answers }, { dry_run: true, skip_faulty: true })
-  void pollImport(polling.signal)
-}
-
-async function importCheckedFile() {
-  await startImport(checkedFile.value!, { dry_run: false, skip_faulty: !!job.value!.faulty })
-  void pollImport(polling.signal)
-}
+const importCheckedFile = () => start(checkedFile.value!, { dry_run: false, skip_faulty: !!job.value!.faulty })
 
 defineExpose({ refreshPreview })
 </script>
@@ -133,6 +130,7 @@ defineExpose({ refreshPreview })
         :field-names="t.fields"
         :source="source"
         :match="job?.match"
+        :job="job"
         :busy="isBusy"
         :error="importing.error"
         @check="next => importing.run(() => check(next))"
@@ -140,17 +138,9 @@ defineExpose({ refreshPreview })
         <template #urgent>
           <UndoFirst v-if="job?.clash && checkedFile" :clash="job.clash" @undo="emit('undo', job.clash)" />
         </template>
-        <section v-if="runningState" class="way">
-          <div role="status">
-            <h3>{{ t.states[runningState] }}</h3>
-          </div>
-          <progress :value="job?.handled" :max="job?.rows || 1" :aria-label="t.states[runningState]" />
-          <p v-if="job">{{ t.handled(job.handled, job.rows) }}</p>
-          <p v-if="isPollingFailing" class="fault">{{ t.lost }}</p>
-          <p class="soft">{{ t.leave }}</p>
-        </section>
+        <p v-if="runningState && isPollingFailing" class="fault">{{ t.lost }}</p>
         <ImportResult
-          v-else-if="job"
+          v-if="job && !runningState"
           :job="job"
           :has-file="!!checkedFile"
           :present-rows="checkedFile?.presentRows ?? []"
@@ -160,7 +150,7 @@ defineExpose({ refreshPreview })
           :is-unanswered="isUnanswered"
           @confirm="importing.run(importCheckedFile)"
           @remap="columns => importing.run(() => remap(columns))"
-          @answer="answers => importing.run(() => checkAgain(answers))"
+          @answer="answers => importing.run(() => start({ ...checkedFile!, ...answers }))"
         />
       </ImportFlow>
     </template>
@@ -182,13 +172,5 @@ defineExpose({ refreshPreview })
 }
 .options > :nth-child(3) {
   grid-column: 1 / -1;
-}
-.way {
-  display: grid;
-  gap: var(--gap-3);
-}
-progress {
-  width: 100%;
-  height: 0.5rem;
 }
 </style>

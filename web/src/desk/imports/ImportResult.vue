@@ -6,13 +6,14 @@ import ChoiceField from '../../forms/ChoiceField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { inChinese } from '../../words/words'
 import { t as frameWords } from '../frame/words'
+import RowQuestions from './flow/RowQuestions.vue'
+import { t as flowWords } from './flow/words'
 import type { ImportAnswers } from './job'
 import NewPlaces from './NewPlaces.vue'
 import { groupRowsByError, missingColumns, rowErrors } from './preview'
 import Doubts from './roster/Doubts.vue'
 import PreviewRows from './roster/PreviewRows.vue'
 import { t as rosterWords } from './roster/words'
-import RowQuestions from './RowQuestions.vue'
 import { t } from './words'
 
 /** The result of an import or dry run: counts, errors by row, and the next actions. */
@@ -182,7 +183,7 @@ const skippedRowsText = computed(() => formatRows(props.job.passed_over))
           emit('answer', { presentRows: tickedRows, estates: { ...chosenEstates }, answers: { ...chosenAnswers } })
         "
       >
-        {{ t.checkAgain }}
+        {{ flowWords.checkAgain }}
       </button>
       <button
         v-else-if="canImport && hasFile && !hasOpenEstates && !hasOpenColumns"

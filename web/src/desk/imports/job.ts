@@ -6,7 +6,7 @@ import { url } from '../../api/routes'
 import type { ImportView } from '../../api/types'
 import { loadLocal, saveLocal } from '../../storage/store'
 import { inChinese } from '../../words/words'
-import { buildUpload, type ImportSource } from './flow/source'
+import { buildUpload, isRunning, UPLOAD, type ImportSource } from './flow/source'
 
 /** A file and its import options. The bytes are held in memory, so that exactly what was checked is imported. */
 export interface ImportFile {
@@ -27,7 +27,6 @@ export interface ImportFile {
 export type ImportAnswers = Pick<ImportFile, 'presentRows' | 'estates' | 'answers'>
 
 const POLL_MS = 1000
-const UPLOAD_TIMEOUT_S = 180
 
 /** The latest import started on this device. */
 const importId = shallowRef('')
@@ -35,7 +34,7 @@ export const job = shallowRef<ImportView>()
 /** The job's state while it runs, otherwise ''. */
 export const runningState = computed(() => {
   const state = importId.value && (job.value?.state ?? 'queued')
-  return ['queued', 'checking', 'writing'].includes(state) ? state : ''
+  return isRunning(state) ? state : ''
 })
 
 /** The progress could not be loaded. The job continues on the server. */
@@ -85,7 +84,7 @@ export async function startImport(upload: ImportFile, mode: { dry_run: boolean; 
   // The server imports a file that it has received, even if this page closes before the response.
   if (!mode.dry_run) await saveSubmittedDryRunId(importId.value)
   try {
-    const receipt = await api.post('/people/import-jobs', body, { timeoutS: UPLOAD_TIMEOUT_S })
+    const receipt = await api.post('/people/import-jobs', body, UPLOAD)
     checkedFile.value = upload
     await setCurrentImport(receipt.import_id)
     await saveSubmittedDryRunId(undefined)
@@ -98,9 +97,9 @@ export async function startImport(upload: ImportFile, mode: { dry_run: boolean; 
 /** Poll the current import until it ends or `signal` aborts. */
 export async function pollImport(signal: AbortSignal): Promise<void> {
   const id = importId.value
-  const isRunning = () => !!runningState.value && id === importId.value
-  if (isRunning()) await loadJob(id)
-  await pollJob<void>(undefined, () => loadJob(id), { isRunning, signal, everyMs: POLL_MS })
+  const isAwaited = () => !!runningState.value && id === importId.value
+  if (isAwaited()) await loadJob(id)
+  await pollJob<void>(undefined, () => loadJob(id), { isRunning: isAwaited, signal, everyMs: POLL_MS })
 }
 
 async function loadJob(id: string): Promise<void> {

@@ -19,11 +19,8 @@ const zh = {
   correctHow: '与文件不同的，以文件为准。原来的内容留在记录中。',
 
   // Under way
-  states: { queued: '正在排队', checking: '正在检查', writing: '正在导入' } as Record<string, string>,
   sending: '正在上传',
-  handled: (done: number, of: number): string => `共${of}行，已处理${done}行`,
   lost: '现在连不上，导入不受影响。',
-  leave: '可以离开本页，回来后会继续显示。',
 
   // The result
   checked: (faulty: number): string => (faulty ? `已检查，${faulty}行有错误` : '已检查，没有错误'),
@@ -76,14 +73,12 @@ const zh = {
   questions: '这些人还在吗？',
   questionsHow: '这些行提到去世或迁出，但说的可能是别人，如“配偶已故”。请勾选本人仍在的行；不勾选的不导入。',
   mention: (row: number, name: string, words: string): string => `第${row}行 ${name}${words && `：“${words}”`}`,
-  checkAgain: '确认并重新检查',
 
   faults: '有错误的行',
   row: '哪一行',
   wrong: '原因',
   more: (count: number): string => `另有${count}行，见“逐行核对”或下载的表格。`,
   andMore: (count: number): string => `及另外${count}`,
-  tickAll: '全部勾选',
   otherPhones: (count: number, rows: string): string =>
     `有${count}人的电话与登记的不同，没有改动，请核对这些行：${rows}。要以文件为准，请由社区勾选“更正已登记的内容”后重新导入。`,
   passedOver: (rows: string): string => `第${rows}行是合计、备注或空户等，没有当作居民或房屋。`,
@@ -151,11 +146,8 @@ const en: typeof zh = {
   correct: 'Correct what is on record',
   correctHow: 'Where the file differs, the file counts. The earlier values stay on record.',
 
-  states: { queued: 'Waiting for its turn', checking: 'Checking', writing: 'Importing' },
   sending: 'Uploading',
-  handled: (done, of) => `${done} of ${of} rows`,
   lost: 'No connection now. The import goes on all the same.',
-  leave: 'You can leave this page. It shows the import again when you come back.',
 
   checked: faulty =>
     faulty ? `Checked: ${faulty} ${faulty === 1 ? 'row has' : 'rows have'} errors` : 'Checked: no errors',
@@ -209,14 +201,12 @@ const en: typeof zh = {
   questionsHow:
     'These rows mention a death or a move, which may be somebody else’s, as in “spouse deceased”. Tick those who are still here. The others are not imported.',
   mention: (row, name, words) => `Row ${row}${name && `, ${name}`}${words && `: “${words}”`}`,
-  checkAgain: 'Confirm and check again',
 
   faults: 'Rows with errors',
   row: 'Row',
   wrong: 'What is wrong',
   more: count => `${count} more: see the list of rows, or the table that you can download.`,
   andMore: count => ` and ${count} more`,
-  tickAll: 'Tick all',
   otherPhones: (count, rows) =>
     `Phones that differ from the record and were not changed: ${count}. See rows ${rows}. To take them, the community imports the file again with corrections.`,
   passedOver: rows => `Rows that are no person or flat, such as totals, notes and vacant homes: no. ${rows}`,

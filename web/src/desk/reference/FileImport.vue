@@ -1,28 +1,25 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, onUnmounted, ref, shallowRef } from 'vue'
+import { computed, defineAsyncComponent, onUnmounted, reactive, ref, shallowRef } from 'vue'
+import { useAction } from '../../api/action'
 import { api } from '../../api/client'
 import { pollJob } from '../../api/poll'
 import { href, url } from '../../api/routes'
 import type { CategoryPreview, ReferenceJobView, ReferenceOutcome } from '../../api/types'
-import AppForm from '../../forms/AppForm.vue'
-import FileButton from '../../forms/FileButton.vue'
-import { useForm } from '../../forms/form'
-import FormField from '../../forms/FormField.vue'
 import SelectField from '../../forms/SelectField.vue'
 import { canDownload } from '../../lib/capabilities'
 import { localDay } from '../../time/calendar'
 import { formatFullDate } from '../../time/format'
 import PageLayout from '../../ui/layout/PageLayout.vue'
 import UnitRows from '../departments/UnitRows.vue'
-import ColumnChoice from '../imports/flow/ColumnChoice.vue'
-import { buildUpload, isSettled, type ImportSource } from '../imports/flow/source'
+import FaultyRows from '../imports/flow/FaultyRows.vue'
+import ImportFlow from '../imports/flow/ImportFlow.vue'
+import { buildUpload, isRunning, UPLOAD, type ImportSource } from '../imports/flow/source'
 import AddedPlaces from './AddedPlaces.vue'
 import ChangeList from './ChangeList.vue'
 import { changeImpact } from './data'
 import EffectiveDateField from './EffectiveDateField.vue'
 import { isMapFile } from './mapFile'
 import { noChoices, type Choices } from './sheet/choices'
-import FaultyRows from './sheet/FaultyRows.vue'
 import { t as ofSheets } from './sheet/words'
 import { t } from './words'
 
@@ -38,17 +35,12 @@ const fileWords = computed(() => {
 })
 const emit = defineEmits<{ saved: [] }>()
 
-const UPLOAD_TIMEOUT_S = 180
-const RUNNING_STATES = ['queued', 'checking', 'writing']
-
-const form = useForm({ draft: false, initial: { on: localDay(), coordinates: 'wgs-84', holds: '' }, keepValues: true })
-const { values } = form
-const file = ref<File>()
-const job = ref<ReferenceJobView>()
+const options = reactive({ on: localDay(), coordinates: 'wgs-84', holds: '' })
+const importing = useAction()
+const source = shallowRef<ImportSource>()
+const job = shallowRef<ReferenceJobView>()
 const preview = shallowRef<ReferenceOutcome>()
 const statusMessage = ref('')
-/** A copy of the previewed file, so that later edits on disk are not imported unchecked. */
-const source = shallowRef<ImportSource>()
 /** The latest outcome. It stays during a check and after a refusal, so that another choice can be made. */
 const sheet = shallowRef<ReferenceOutcome>()
 const choices = shallowRef(noChoices())
@@ -61,25 +53,11 @@ const affectedCases = computed(() =>
   (preview.value?.others ?? []).reduce((sum, { kind, code }) => sum + changeImpact(kind, code).cases, 0),
 )
 
-function forgetSheet() {
-  preview.value = sheet.value = source.value = job.value = undefined
-  choices.value = noChoices()
-  sameUnits.value = {}
-}
-
-function onFileChange(event: Event) {
-  file.value = (event.target as HTMLInputElement).files?.[0]
-  if (props.only) values.holds = ''
-  forgetSheet()
-  form.error = statusMessage.value = ''
-}
-
-/** Reset the file input, so that choosing the same file again fires `change`. */
-function clearFile(event: Event) {
-  const input = event.target as HTMLInputElement
-  input.value = ''
-  onFileChange(event)
-}
+/** The faults of a refused file. A single one is the page's error. */
+const faults = computed(() => {
+  const { refusal, more_refusals: more = [] } = job.value ?? {}
+  return refusal && more.length ? [refusal, ...more].map(each => each.detail) : []
+})
 
 /** Return a text about the added `places`, and the number of other changes. */
 function summarize({ changed, communities, streets = [], offices = [] }: ReferenceOutcome) {
@@ -97,22 +75,21 @@ const countListed = ({ items }: CategoryPreview): number =>
 /** Show the job's progress, and return whether it is still running. */
 function trackProgress(latest: ReferenceJobView): boolean {
   job.value = latest
-  return RUNNING_STATES.includes(latest.state)
+  return isRunning(latest.state)
 }
 
-/** Upload the checked file with the choices made so far, and wait for the end of its job. */
+/** Upload the file with the choices made so far, and wait for the end of its job. */
 async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceJobView> {
-  preview.value = job.value = undefined
+  job.value = undefined
   const body = buildUpload(source.value!, {
-    on: props.only ? undefined : values.on,
+    on: props.only ? undefined : options.on,
     dry_run: dryRun,
-    coordinates: values.coordinates,
-    holds: values.holds || (props.only && props.only !== 'places' ? props.only : sheet.value?.holds),
+    coordinates: options.coordinates,
+    holds: options.holds || (props.only && props.only !== 'places' ? props.only : sheet.value?.holds),
     categories: JSON.stringify(choices.value),
     units: JSON.stringify({ same: sameUnits.value }),
   })
-  // Not `form.post`: after a failed job, the same file must start a new one.
-  const started = await api.post('/reference/jobs', body, { timeoutS: UPLOAD_TIMEOUT_S })
+  const started = await api.post('/reference/jobs', body, UPLOAD)
   const reload = () => api.get(url('/reference/jobs/{job_id}', started))
   return pollJob(started, reload, { isRunning: trackProgress, signal: polling.signal })
 }
@@ -129,62 +106,53 @@ function requireOutcome(ended: ReferenceJobView): ReferenceOutcome {
 }
 
 async function check() {
+  preview.value = job.value = undefined
+  statusMessage.value = ''
+  if (props.only && isMapFile(source.value!.file.name)) throw new Error(t.mapFile)
   let ended = await runJob({ dryRun: true })
   if (props.only === 'places' && lacksColumn(ended)) {
-    values.holds = 'communities'
+    options.holds = 'communities'
     ended = await runJob({ dryRun: true })
   }
-  const outcome = requireOutcome(ended)
-  sheet.value = outcome
-  if (isSettled(outcome.match)) preview.value = outcome
+  sheet.value = requireOutcome(ended)
+  preview.value = sheet.value
 }
 
-async function previewImport() {
-  statusMessage.value = ''
-  if (props.only && isMapFile(file.value!.name)) throw new Error(t.mapFile)
-  const bytes = await file.value!.arrayBuffer().catch(() => null)
-  if (!bytes) throw new Error(t.changedFile)
-  source.value = { columns: {}, ...source.value, file: new File([bytes], file.value!.name) }
-  await check()
-}
-
-/** Check again with another sheet or column. The codes may differ then, so the choices about them go. */
-function chooseColumns(chosen: ImportSource) {
+/** Check another file, sheet or column. The codes may differ then, so the choices about them go. */
+function chooseSource(chosen: ImportSource) {
+  if (chosen.file !== source.value?.file || chosen.sheet !== sheet.value?.match?.sheet) sheet.value = undefined
+  if (props.only && chosen.file !== source.value?.file) options.holds = ''
   source.value = chosen
   choices.value = noChoices()
   sameUnits.value = {}
-  void form.submit(check)
+  void importing.run(check)
 }
 
 function chooseCategories(chosen: Choices) {
   choices.value = chosen
-  void form.submit(check)
+  void importing.run(check)
 }
 
 function chooseUnits(same: typeof sameUnits.value) {
   sameUnits.value = { ...sameUnits.value, ...same }
-  void form.submit(check)
+  void importing.run(check)
 }
 
 async function applyImport() {
+  preview.value = undefined
   const outcome = requireOutcome(await runJob({ dryRun: false }))
-  forgetSheet()
+  sheet.value = undefined
   const { places, others } = summarize(outcome)
-  statusMessage.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(values.on))
+  statusMessage.value = places && !others ? t.added(places) : t.applied(outcome.changed, formatFullDate(options.on))
   if (outcome.categories)
-    statusMessage.value = ofSheets.applied(countListed(outcome.categories), formatFullDate(values.on))
+    statusMessage.value = ofSheets.applied(countListed(outcome.categories), formatFullDate(options.on))
   emit('saved')
 }
 </script>
 
 <template>
   <PageLayout :heading="only ? '' : t.fromFile" narrow>
-    <AppForm
-      :form="form"
-      :action="preview ? applyImport : previewImport"
-      :submit-label="preview?.changed ? t.apply : t.check"
-      :disabled="preview?.changed === 0"
-    >
+    <div class="file-import">
       <p v-if="!canDownload" class="soft">{{ t.downloadInBrowser }}</p>
       <p v-else-if="only === 'places'">
         <a :href="href(url('/reference/tables/{table}', { table: 'communities' }))" download>{{ t.template }}</a>
@@ -200,99 +168,105 @@ async function applyImport() {
           {{ name }}
         </a>
       </p>
-      <FormField v-slot="{ control }" :label="fileWords.label" :hint="fileWords.hint">
-        <FileButton
-          v-bind="control"
-          :file="file"
-          required
-          :disabled="form.busy"
-          @click="clearFile"
-          @change="onFileChange"
-        />
-      </FormField>
       <template v-if="!only">
         <SelectField
           id="holds"
-          v-model="values.holds"
+          v-model="options.holds"
           :label="ofSheets.holds"
           :hint="ofSheets.holdsHow"
           :options="ofSheets.sheets"
-          @change="forgetSheet"
+          :disabled="importing.busy"
+          @change="source && chooseSource({ file: source.file, columns: {} })"
         />
         <SelectField
           v-if="!sheet?.holds"
           id="coordinates"
-          v-model="values.coordinates"
+          v-model="options.coordinates"
           :label="t.coordinatesOf"
           :hint="t.coordinatesHow"
           :options="t.coordinates"
-          @change="preview = undefined"
+          :disabled="importing.busy"
+          @change="source && importing.run(check)"
         />
-        <EffectiveDateField v-model="values.on" @change="preview = undefined" />
+        <EffectiveDateField v-model="options.on" :disabled="importing.busy" @change="preview = undefined" />
       </template>
-      <ColumnChoice
-        v-if="source && sheet?.match"
-        :source="source"
-        :match="sheet.match"
+      <ImportFlow
+        :key="only ?? options.holds"
+        v-bind="fileWords"
         :field-names="ofSheets.columns"
-        :title="ofSheets.columnsTitle"
-        :busy="form.busy"
-        @check="chooseColumns"
-      />
-      <CategorySheet
-        v-if="sheet?.categories"
-        :preview="sheet.categories"
-        :choices="choices"
-        :busy="form.busy"
-        @choose="chooseCategories"
-      />
-      <UnlistedDepartments
-        v-if="sheet?.units && sheet.unlisted_departments?.length"
-        :departments="sheet.unlisted_departments"
-        :units="sheet.units"
-        :busy="form.busy"
-        @choose="chooseUnits"
-      />
-      <FaultyRows v-if="job && (job.more_refusals?.length || job.unchecked)" :job="job" />
-      <div v-if="form.busy" role="status">
-        <p>{{ job?.dry_run === false ? t.importing : t.checking }}</p>
-        <progress :value="job?.rows ? job.handled : undefined" :max="job?.rows || 1" :aria-label="t.progress" />
-      </div>
-      <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
-      <section v-if="preview && summary" role="status">
-        <template v-if="summary.places">
-          <h3>{{ t.wouldAdd(summary.places) }}</h3>
-          <p v-if="preview.offices?.length">{{ t.withOffices(preview.offices) }}</p>
-          <AddedPlaces :communities="preview.communities" />
-        </template>
-        <h3 v-if="preview.categories && preview.changed">
-          {{ ofSheets.wouldImport(countListed(preview.categories), preview.categories.closed.length) }}
-        </h3>
-        <h3 v-else-if="summary.others || !summary.places">{{ t.wouldChange(summary.others) }}</h3>
-        <template v-if="summary.others && !preview.categories">
-          <p v-for="{ kind, added, changed, closed } in preview.totals" :key="kind">
-            {{ ofSheets.total(ofSheets.kinds[kind] ?? kind, added, changed, closed) }}
+        :columns-title="ofSheets.columnsTitle"
+        :source="source"
+        :match="job?.outcome?.match"
+        :job="job"
+        :busy="importing.busy"
+        :error="importing.error"
+        @check="chooseSource"
+      >
+        <CategorySheet
+          v-if="sheet?.categories"
+          :preview="sheet.categories"
+          :choices="choices"
+          :busy="importing.busy"
+          @choose="chooseCategories"
+        />
+        <UnlistedDepartments
+          v-if="sheet?.units && sheet.unlisted_departments?.length"
+          :departments="sheet.unlisted_departments"
+          :units="sheet.units"
+          :busy="importing.busy"
+          @choose="chooseUnits"
+        />
+        <FaultyRows :faults="faults" :unlisted="job?.unlisted_refusals" />
+        <p v-if="job?.unchecked">{{ ofSheets.unchecked }}</p>
+        <p v-if="statusMessage" role="status">{{ statusMessage }}</p>
+        <section v-if="preview && summary" role="status">
+          <template v-if="summary.places">
+            <h3>{{ t.wouldAdd(summary.places) }}</h3>
+            <p v-if="preview.offices?.length">{{ t.withOffices(preview.offices) }}</p>
+            <AddedPlaces :communities="preview.communities" />
+          </template>
+          <h3 v-if="preview.categories && preview.changed">
+            {{ ofSheets.wouldImport(countListed(preview.categories), preview.categories.closed.length) }}
+          </h3>
+          <h3 v-else-if="summary.others || !summary.places">{{ t.wouldChange(summary.others) }}</h3>
+          <template v-if="summary.others && !preview.categories">
+            <p v-for="{ kind, added, changed, closed } in preview.totals" :key="kind">
+              {{ ofSheets.total(ofSheets.kinds[kind] ?? kind, added, changed, closed) }}
+            </p>
+          </template>
+          <p v-if="preview.unused_columns?.length">
+            {{ (preview.categories || preview.units ? ofSheets : t).unused(preview.unused_columns) }}
           </p>
-        </template>
-        <p v-if="preview.unused_columns?.length">
-          {{ (preview.categories || preview.units ? ofSheets : t).unused(preview.unused_columns) }}
-        </p>
-        <p v-if="affectedCases">
-          {{ t.touches }}
-          <strong>{{ t.cases(affectedCases) }}</strong>
-        </p>
-        <UnitRows v-if="preview.units" :units="preview.units" @choose="chooseUnits" />
-        <ChangeList :changes="preview.others" show-names />
-        <p v-if="preview.unlisted">{{ ofSheets.unlisted(preview.unlisted) }}</p>
-      </section>
-    </AppForm>
+          <p v-if="affectedCases">
+            {{ t.touches }}
+            <strong>{{ t.cases(affectedCases) }}</strong>
+          </p>
+          <UnitRows v-if="preview.units" :units="preview.units" @choose="chooseUnits" />
+          <ChangeList :changes="preview.others" show-names />
+          <p v-if="preview.unlisted">{{ ofSheets.unlisted(preview.unlisted) }}</p>
+        </section>
+        <button
+          v-if="source && !statusMessage && preview?.changed !== 0"
+          type="button"
+          class="button main"
+          :disabled="importing.busy || !options.on"
+          @click="importing.run(preview ? applyImport : check)"
+        >
+          {{ preview ? t.apply : t.check }}
+        </button>
+      </ImportFlow>
+    </div>
   </PageLayout>
 </template>
 
 <style scoped>
-progress {
-  width: 100%;
-  height: 0.5rem;
+.file-import {
+  display: grid;
+  gap: var(--gap-4);
+  grid-template-columns: minmax(0, 1fr);
+}
+.button {
+  justify-self: start;
 }
 h3 {
   margin: 0 0 var(--gap-2);

@@ -161,10 +161,6 @@ const zh = {
     '表格（.xlsx、.xls、.et）或.csv文件，每个网格一行，有“社区”“网格”两列即可，“街道”和编码可有可无。只有“镇（街道）”“村（社区）”的区划名单也可以，每个村（社区）先建一个网格。标题、序号和合并单元格不用改。',
   mapFile: '这像是边界文件，请在“网格边界”一步导入。这一步请选择社区和网格的名单（表格）；名单在压缩包里的，请先解压。',
   template: '下载模板（含已有的社区和网格）',
-  changedFile: '文件在选择后改动过，请重新选择。',
-  checking: '正在检查文件…',
-  importing: '正在导入…离开本页也会继续。',
-  progress: '进度',
   failed: '没能处理完，数据没有改动。请再试一次。',
   withOffices: (names: string[]): string => `同时建立这些单位，用来接收工单：${names.join('、')}。`,
   places: (communities: number, grids: number, streets: number): string =>
@@ -186,8 +182,8 @@ const zh = {
   coordinatesOf: '经纬度的坐标系',
   coordinates: { 'wgs-84': 'CGCS2000、WGS-84（测绘、卫星定位）', 'gcj-02': 'GCJ-02（高德、腾讯等地图）' },
   coordinatesHow: '只用于写有楼栋位置的文件。选错会偏几百米。',
-  check: '检查文件',
   wouldChange: (n: number): string => (n ? `${n}项会改变` : '文件与现有数据相同，没有要改的。'),
+  check: '重新检查',
   apply: '全部导入',
   applied: (n: number, day: string): string => `已导入${n}项，自${day}起生效。`,
 }
@@ -362,10 +358,6 @@ const en: typeof zh = {
   mapFile:
     'This looks like a file of outlines, which belongs in the step “Outlines”. Here, choose the table of communities and grids; if it is in a zip, unpack it first.',
   template: 'Download the template, with the places on record',
-  changedFile: 'The file has changed since you chose it. Choose it again.',
-  checking: 'Checking the file…',
-  importing: 'Importing… This goes on if you leave the page.',
-  progress: 'Progress',
   failed: 'It could not be finished, and nothing has changed. Please try again.',
   withOffices: names => `Their offices are set up too, to take orders: ${names.join(', ')}.`,
   places: (communities, grids, streets) =>
@@ -390,8 +382,8 @@ const en: typeof zh = {
     'gcj-02': 'GCJ-02 (Amap, Tencent and other Chinese maps)',
   },
   coordinatesHow: 'Only for files with positions of buildings. The wrong one shifts them by some hundred metres.',
-  check: 'Check the file',
   wouldChange: n => (n ? `${n} would change` : 'The file is the same as what is in force. Nothing would change.'),
+  check: 'Check again',
   apply: 'Import all',
   applied: (n, day) => `${n} imported. In force from ${day}.`,
 }

@@ -15,7 +15,8 @@ import { loadPlaces, loadStaff, unprintedSlips, staff } from '../accounts/staff'
 import { t as frameWords } from '../frame/words'
 import ImportFlow from '../imports/flow/ImportFlow.vue'
 import { buildUpload, isSettled, type ImportSource } from '../imports/flow/source'
-import RowQuestions from '../imports/RowQuestions.vue'
+import RowQuestions from '../imports/flow/RowQuestions.vue'
+import { t as flowWords } from '../imports/flow/words'
 import { t as accounts } from '../words'
 import InvitationSlips from './InvitationSlips.vue'
 import { discardSlips, issueSlips, issuing, progressText, STAFFING_TIMEOUT_S } from './issuing'
@@ -194,7 +195,7 @@ void loading.run(() => Promise.all([loadStaff(), loadPlaces({ reload: true })]))
             :disabled="uploading.busy"
             @click="uploading.run(previewFile)"
           >
-            {{ t.checkAgain }}
+            {{ flowWords.checkAgain }}
           </button>
           <button
             v-else-if="changeCount || postsToEnd.length"

@@ -6,6 +6,7 @@ import type { SheetFault } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { canDownload } from '../../lib/capabilities'
 import { formatDateTime } from '../../time/format'
+import FaultyRows from '../imports/flow/FaultyRows.vue'
 import ImportFlow from '../imports/flow/ImportFlow.vue'
 import { downloadResults, useSheetImport, type ImportKind } from './importer'
 import SheetDangers from './SheetDangers.vue'
@@ -17,7 +18,6 @@ import { t as deskWords } from './words'
 const props = defineProps<{ kind: ImportKind }>()
 const emit = defineEmits<{ imported: [] }>()
 defineSlots<{ beforeDownload?(): unknown }>()
-const MAX_VISIBLE_ROWS = 200
 const { source, report, isImported, unfinished, check, importAll } = useSheetImport(props.kind)
 const importing = useAction()
 
@@ -33,11 +33,11 @@ const rowWarnings = computed(() => {
   const dangerRows = new Set([...dangers, ...waiting].map(({ row }) => row))
   return warnings.filter(({ row, cause }) => !dangerRows.has(row) && [...TIMES, 'no_heading', 'struck'].includes(cause))
 })
-const countHidden = (rows: SheetFault[]): number => Math.max(0, rows.length - MAX_VISIBLE_ROWS)
-const hiddenErrorCount = computed(() => countHidden(rowErrors.value) + (report.value?.unlisted_faults ?? 0))
-const hiddenWarningCount = computed(() => countHidden(rowWarnings.value) + (report.value?.unlisted_warnings ?? 0))
-const warningText = ({ cause, value = '' }: SheetFault): string =>
-  props.kind === 'history' && TIMES.includes(cause) ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)
+const errorText = ({ row, cause, value = '' }: SheetFault): string => `${t.row(row)} ${t.causes[cause]!(value)}`
+function warningText({ row, cause, value = '' }: SheetFault): string {
+  const isDay = props.kind === 'history' && TIMES.includes(cause)
+  return `${t.row(row)} ${isDay ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)}`
+}
 const changedCount = computed(() => {
   const { known = 0, rescheduled = 0, updated = 0, waiting_dangers: dangers = [] } = report.value!
   // One known row may have changed in several ways.
@@ -127,24 +127,8 @@ const exportResults = () => importing.run(() => downloadResults(source.value!))
           </li>
         </ul>
       </section>
-      <section v-if="rowErrors.length">
-        <h3>{{ t.faults }}</h3>
-        <ul>
-          <li v-for="rowError in rowErrors.slice(0, MAX_VISIBLE_ROWS)" :key="`${rowError.row} ${rowError.cause}`">
-            {{ t.row(rowError.row) }} {{ t.causes[rowError.cause]!(rowError.value ?? '') }}
-          </li>
-        </ul>
-        <p v-if="hiddenErrorCount" class="soft">{{ t.moreFaults(hiddenErrorCount) }}</p>
-      </section>
-      <section v-if="rowWarnings.length">
-        <h3>{{ t.untidy }}</h3>
-        <ul>
-          <li v-for="warning in rowWarnings.slice(0, MAX_VISIBLE_ROWS)" :key="`${warning.row} ${warning.cause}`">
-            {{ t.row(warning.row) }} {{ warningText(warning) }}
-          </li>
-        </ul>
-        <p v-if="hiddenWarningCount" class="soft">{{ t.moreFaults(hiddenWarningCount) }}</p>
-      </section>
+      <FaultyRows :title="t.faults" :faults="rowErrors.map(errorText)" :unlisted="report.unlisted_faults" />
+      <FaultyRows :title="t.untidy" :faults="rowWarnings.map(warningText)" :unlisted="report.unlisted_warnings" />
       <p v-if="invalidPhoneRows?.length">
         <strong>{{ t.badPhones(invalidPhoneRows) }}</strong>
         {{ isImported || report.left ? t.phonesDropped : t.correctPhones }}

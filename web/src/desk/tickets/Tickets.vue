@@ -4,6 +4,7 @@ import { computed } from 'vue'
 import { useQuery } from '../../api/query'
 import type { TicketCase } from '../../api/types'
 import { t } from '../../case/tickets/words'
+import { t as flowWords } from '../imports/flow/words'
 import { inOneLanguage } from '../../district/title'
 import AppForm from '../../forms/AppForm.vue'
 import { useForm } from '../../forms/form'
@@ -72,7 +73,7 @@ const form = useForm({ draft: false, initial: { day: localDay() }, keepValues: t
           class="inline"
           :form="form"
           :action="() => downloadResultsForDay(form.values.day)"
-          :submit-label="form.busy ? t.working : t.resultsOfDay"
+          :submit-label="form.busy ? flowWords.working : t.resultsOfDay"
           secondary
         >
           <TextField

@@ -5,22 +5,21 @@ import type { SheetReport } from '../../api/types'
 import { t } from '../../case/tickets/words'
 import { useForm } from '../../forms/form'
 import { uuid } from '../../lib/uuid'
-import { buildUpload, type ImportSource } from '../imports/flow/source'
+import { buildUpload, UPLOAD, type ImportSource } from '../imports/flow/source'
 
 export type ImportKind = 'tickets' | 'history'
-const UPLOAD_TIMEOUT_S = 180
 
 /** Download a file of tickets again, with the results in its rows. Throws: Problem, Unreachable. */
 export const downloadResults = (source: ImportSource): Promise<void> =>
   download(
     '/city-tickets/results',
-    { body: buildUpload(source), timeoutS: UPLOAD_TIMEOUT_S },
+    { body: buildUpload(source), ...UPLOAD },
     `${t.resultsOf(source.file.name.replace(/\.\w+$/, ''))}.xlsx`,
   )
 
 /** Download the results of the tickets that were imported on a day. Throws: Problem, Unreachable. */
 export const downloadResultsForDay = (on: string): Promise<void> =>
-  download(url('/city-tickets/results', { on }), { timeoutS: UPLOAD_TIMEOUT_S }, `${t.resultsOf(`12345-${on}`)}.xlsx`)
+  download(url('/city-tickets/results', { on }), UPLOAD, `${t.resultsOf(`12345-${on}`)}.xlsx`)
 
 /** Add the report of one request to the running total of an import. */
 function mergeReports(total: SheetReport | undefined, part: SheetReport): SheetReport {
@@ -50,14 +49,10 @@ export function useSheetImport(kind: ImportKind) {
   let importId = ''
 
   function upload({ dryRun, start = 0 }: { dryRun: boolean; start?: number | undefined }): Promise<SheetReport> {
-    const options = { timeoutS: UPLOAD_TIMEOUT_S }
+    const fields = { dry_run: dryRun }
     return kind === 'tickets'
-      ? api.post('/city-tickets/imports', buildUpload(source.value!, { dry_run: dryRun }), options)
-      : api.post(
-          '/history/imports',
-          buildUpload(source.value!, { dry_run: dryRun, start, import_id: importId }),
-          options,
-        )
+      ? api.post('/city-tickets/imports', buildUpload(source.value!, fields), UPLOAD)
+      : api.post('/history/imports', buildUpload(source.value!, { ...fields, start, import_id: importId }), UPLOAD)
   }
 
   async function check(next: ImportSource): Promise<void> {

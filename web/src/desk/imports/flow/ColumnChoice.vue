@@ -11,7 +11,7 @@ const props = defineProps<{
   match: TableMatch
   fieldNames: Record<string, string>
   busy: boolean
-  title?: string
+  title?: string | undefined
 }>()
 const emit = defineEmits<{ check: [source: ImportSource] }>()
 
@@ -43,7 +43,7 @@ const needsReview = computed(
   </SelectField>
   <template v-if="sheet === match.sheet">
     <p v-if="match.missing.length" class="fault" role="alert">{{ t.missing(match.missing.map(nameOfField)) }}</p>
-    <details :open="needsReview">
+    <details v-if="match.columns.length" :open="needsReview">
       <summary>{{ title ?? t.columns }}</summary>
       <div class="columns">
         <SelectField

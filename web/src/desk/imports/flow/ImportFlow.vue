@@ -4,12 +4,13 @@ import type { TableMatch } from '../../../api/types'
 import FileButton from '../../../forms/FileButton.vue'
 import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import ColumnChoice from './ColumnChoice.vue'
-import { isSettled, type ImportSource } from './source'
+import { isRunning, isSettled, type ImportSource } from './source'
 import { t } from './words'
 
 /**
  * The steps of every import: file, sheet, columns. Each choice emits `check`. The default slot has the preview and the
- * import button, and appears once nothing is left to choose; `urgent` stands above the columns.
+ * import button, and appears once nothing is left to choose; `urgent` stands above the columns. A running `job`
+ * shows its progress.
  */
 const props = defineProps<{
   label: string
@@ -17,6 +18,8 @@ const props = defineProps<{
   fieldNames: Record<string, string>
   source: ImportSource | undefined
   match: TableMatch | null | undefined
+  job?: { state: string; rows?: number; handled?: number } | undefined
+  columnsTitle?: string
   busy: boolean
   error: string
 }>()
@@ -65,12 +68,18 @@ async function onFileChange(event: Event) {
       :source="source"
       :match="shown"
       :field-names="fieldNames"
+      :title="columnsTitle"
       :busy="busy"
       @check="emit('check', $event)"
     />
     <ErrorMessage :error="fileError || error" />
     <slot v-if="isSettled(match)" />
-    <p v-if="busy" class="soft" role="status">{{ t.working }}</p>
+    <div v-if="job && isRunning(job.state)">
+      <p role="status">{{ t.states[job.state] }}</p>
+      <progress :value="job.rows ? job.handled : undefined" :max="job.rows || 1" :aria-label="t.states[job.state]" />
+      <p class="soft">{{ job.rows ? t.handled(job.handled ?? 0, job.rows) + ' · ' : '' }}{{ t.leave }}</p>
+    </div>
+    <p v-else-if="busy" class="soft" role="status">{{ t.working }}</p>
   </section>
 </template>
 
@@ -81,5 +90,9 @@ async function onFileChange(event: Event) {
 
   grid-template-columns: minmax(0, 1fr);
   overflow-wrap: anywhere;
+}
+progress {
+  width: 100%;
+  height: 0.5rem;
 }
 </style>

@@ -8,6 +8,11 @@ export interface ImportSource {
   columns: Record<string, string>
 }
 
+export const UPLOAD = { timeoutS: 180 }
+
+/** Whether a job in this state has not ended. */
+export const isRunning = (state: string): boolean => ['queued', 'checking', 'writing'].includes(state)
+
 /** Whether the rows can be read without a further choice. */
 export const isSettled = (match: TableMatch | null | undefined): boolean =>
   !match || (match.sheet !== null && !match.missing.length)

@@ -10,6 +10,12 @@ const zh = {
   unused: '（不用）',
   missing: (fields: string[]): string => `请在下面选出哪一列是“${fields.join('”和“')}”。`,
   working: '正在处理…',
+  states: { queued: '正在排队', checking: '正在检查', writing: '正在导入' } as Record<string, string>,
+  handled: (done: number, of: number): string => `共${of}行，已处理${done}行`,
+  leave: '离开本页也会继续。',
+  checkAgain: '确认并重新检查',
+  tickAll: '全部勾选',
+  more: (count: number): string => `另有${count}处没有列出。改好这些再选一次文件，就能看到。`,
   notes: { remark: '备注（不保存原文）', status: '人员状态（只检查，不保存）' } as Record<string, string>,
 }
 
@@ -23,6 +29,12 @@ const en: typeof zh = {
   unused: '(not used)',
   missing: fields => `Choose the column for “${fields.join('” and “')}” below.`,
   working: 'Working…',
+  states: { queued: 'Waiting for its turn', checking: 'Checking', writing: 'Importing' },
+  handled: (done, of) => `${done} of ${of} rows`,
+  leave: 'This goes on if you leave the page.',
+  checkAgain: 'Confirm and check again',
+  tickAll: 'Tick all',
+  more: count => `${count} more are not listed. Correct these and choose the file again to see them.`,
   notes: { remark: 'remark (its text is not stored)', status: 'status (checked, not stored)' },
 }
 

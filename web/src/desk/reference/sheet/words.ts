@@ -5,7 +5,7 @@ const zh = {
   holdsHow: '本区自己的表格不用改格式。有类别表和单位表的，先导入单位表。',
   sheets: { '': '按表头自动识别', categories: '本区的类别表', units: '本区的单位表', communities: '社区和网格名单' },
   categoriesHow: '表格或.csv文件，每个类别一行，分两级或三级，编号不用改。有单位名单的，请先导入单位名单。',
-  sayWhat: '没有认出这张表。请在“文件的内容”里选择它是什么表，再检查一次，就可以逐列指定。',
+  sayWhat: '没有认出这张表。请在“文件的内容”里选择它是什么表，就可以逐列指定。',
   columnsTitle: '各列怎样对应',
   columns: {
     area: '领域（大类之上的一级）',
@@ -37,7 +37,6 @@ const zh = {
   unlisted: (n: number): string => `另有${n}项变更没有列出，也会一并导入。`,
   unused: (columns: string[]): string => `这些列不会保存：${columns.join('、')}。`,
   faults: (n: number): string => `有${n}处错误，文件没有导入。请改正后重新选择文件。`,
-  moreFaults: (n: number): string => `另有${n}处错误没有列出。`,
   unchecked: '其余各行还没有查完，可能还有错误。',
 
   read: (groups: number, leaves: number): string => `表中有${leaves}个类别，分在${groups}个组里`,
@@ -113,7 +112,7 @@ const en: typeof zh = {
     communities: 'Communities and grids',
   },
   categoriesHow: 'A spreadsheet with a row for each category, in two or three levels. Import the list of units first.',
-  sayWhat: 'The sheet was not recognised. Say what the file holds and check it again; you can then choose its columns.',
+  sayWhat: 'The sheet was not recognised. Say what the file holds; you can then choose its columns.',
   columnsTitle: 'Which column is which',
   columns: {
     area: 'area (above the major group)',
@@ -144,7 +143,6 @@ const en: typeof zh = {
   unlisted: n => `Further changes that are imported too, but not listed: ${n}.`,
   unused: columns => `These columns are not kept: ${columns.join(', ')}.`,
   faults: n => `The file has ${n} faults, and is not imported. Correct them and choose it again.`,
-  moreFaults: n => `Further faults that are not listed: ${n}.`,
   unchecked: 'The check stopped before the end, so there may be more faults.',
 
   read: (groups, leaves) => `Categories in the sheet: ${leaves}. Groups: ${groups}`,
