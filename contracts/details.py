@@ -183,7 +183,8 @@ REASONS = {
     "column_missing": Text("a column is missing", "缺少必需的列"),
     "protected": Text("remove its password first", "有密码，请取消密码后重新保存"),
     "several_sheets": Text(
-        "several sheets have rows; keep one in each file", "几张工作表都有数据，请每个文件只留一张"
+        "several sheets have rows; choose one (`sheet`), or keep one in each file",
+        "几张工作表都有数据，请选择一张（sheet），或每个文件只留一张",
     ),
     "column_twice": Text("a column appears twice", "有重复的列"),
     "encoding": Text(

@@ -163,7 +163,7 @@ SENTENCES = {
     "a dispatcher or an inspector who has not proposed it must decide": "须由申请人以外的调度员或督查员复核",
     "a district's code has six digits, such as 110101": "行政区划代码是6位数字，如110101",
     "a hash is 64 hexadecimal digits": "文件的校验值应为64位十六进制数",
-    "a JSON object of strings is expected": "应为各项都是字符串的 JSON 对象",
+    "a JSON object of the documented form is expected": "应为接口文档所述格式的 JSON 对象",
     "a review is merged only with another review of the same departments' answers": (
         "复查、复核只能与针对同一单位答复的复查、复核并案，请单独办理"
     ),
@@ -399,8 +399,6 @@ SENTENCES = {
     "finish or delete some uploads first": "请先完成或删除几个没传完的文件",
     "for representatives, who decide in an assembly": ("这条规则适用于居民代表，请召开居民代表会议表决"),
     "for {}": "这条规则与所选的投票人范围不符",
-    "give each question's key with its answer": "请为每个问题给出编号和答复",
-    "give each misspelt estate with its right name": "请为每个写错的小区给出正确的名称",
     "give the day on which they began to work in this community": "请填写其开始在本社区工作的日期",
     "only the election committee rules on the roll; ask a member": (
         "选民资格由居民选举委员会决定，请联系其成员"

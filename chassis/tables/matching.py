@@ -74,23 +74,16 @@ class Match(NamedTuple):
 
 
 def match_file(
-    content: bytes,
-    layout: Layout,
-    choice: TableChoice = NO_CHOICE,
-    *,
-    remembered: Mapping[str, str],
-    max_rows: int,
-    forms: Forms | None = None,
+    content: bytes, layout: Layout, choice: TableChoice = NO_CHOICE, *, remembered: Forms, max_rows: int
 ) -> Match:
     """Return the match of the chosen sheet, or else of the one that fits best. Raises: InvalidFile."""
-    forms = forms or {}
-    known = reduce(Layout.with_headings, (remembered, *forms.values(), choice.columns), layout)
+    known = reduce(Layout.with_headings, (*remembered.values(), choice.columns), layout)
     sheets = _read_sheets(content, known, max_rows=max_rows + _FURTHER_ROWS + 1)
     matches = []
     for _, rows in sheets:
         heading = _find_known_heading(rows, known) or headings.guess(rows)
-        recalled = forms.get(compute_form_key(heading)) or max(
-            (_select_applicable(each, heading) for each in (remembered, *forms.values())), key=len
+        recalled = remembered.get(compute_form_key(heading)) or max(
+            (_select_applicable(each, heading) for each in remembered.values()), key=len, default={}
         )
         overrides = _merge_overrides(heading, layout, chosen=choice.columns, recalled=recalled)
         matches.append(Match(layout, rows, _name_columns(heading, layout, overrides), overrides))

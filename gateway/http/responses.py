@@ -14,6 +14,8 @@ from gateway.http.headers import etag
 PREFIX = "/api/v1"
 JSON = "application/json"
 FORM = "multipart/form-data"
+CSV = "text/csv"
+XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 # A smaller answer fits into one packet.
 _COMPRESSED_FROM_BYTES = 1_400
 _COMPRESSION_LEVEL = 5
@@ -51,6 +53,13 @@ def answer(value: msgspec.Struct, *, status: int = 200, location: str = "") -> R
     if location:
         response.headers["Location"] = f"{PREFIX}{location}"
     return response
+
+
+def answer_with_table(content: bytes, name: str) -> Response:
+    """Return a workbook, or a CSV file in UTF-8, as a download that no cache keeps."""
+    content_type = XLSX if name.endswith(".xlsx") else f"{CSV}; charset=utf-8; header=present"
+    headers = {"Cache-Control": "private, no-store", "Content-Disposition": f'attachment; filename="{name}"'}
+    return Response(content, content_type=content_type, headers=headers)
 
 
 class PreparedResponse(NamedTuple):

@@ -16,7 +16,7 @@ from contracts.registry.views.reference import ReferenceSheet
 from contracts.vocabulary import MediaKind
 from gateway.schemas.derived import body_of, nested_struct
 from gateway.schemas.fields import Day, Flag, OneOf, QueryFlag, Strict, Text
-from gateway.schemas.tables import SheetForm
+from gateway.schemas.tables import ImportForm
 
 
 def _make_length_validator(least: int, most: int) -> validate.Length:
@@ -281,7 +281,7 @@ class UploadForm(Strict):
 _ROW_NUMBERS = validate.Regexp(r"^[0-9]{1,7}(,[0-9]{1,7})*$", error="not_a_number")
 
 
-class _ListOfPeople(Strict):
+class _ListOfPeople(ImportForm):
     """A base schema that adds the user's answers to the questions that a check of the file raised."""
 
     present_rows = Text(
@@ -296,17 +296,11 @@ class _ListOfPeople(Strict):
         return form
 
 
-class ImportForm(_ListOfPeople):
-    """The options of an import: the kind of rows, a dry run, and whether to correct persons on record."""
+class LongImportForm(_ListOfPeople):
+    """The kind of rows, whether to correct records or skip faulty rows, and the language of the result."""
 
     kind = OneOf(ImportKind, required=True)
-    dry_run = QueryFlag(load_default=False)
     correct = QueryFlag(load_default=False)
-
-
-class LongImportForm(ImportForm, SheetForm):
-    """The options of an import, whether to skip rows with errors, and the language of the result."""
-
     undoes = Text(
         validate=validate.Regexp(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\Z"),
         metadata={"description": "The id of an import to undo, instead of a file to import."},
@@ -329,11 +323,10 @@ class LongImportForm(ImportForm, SheetForm):
     language = OneOf(Language, load_default=Language.ZH)
 
 
-class ReferenceForm(SheetForm):
+class ReferenceJobForm(ImportForm):
     """The day on which a file of reference data takes effect, and whether it is only checked."""
 
     on = Day(load_default=None)
-    dry_run = QueryFlag(load_default=False)
     coordinates = OneOf(
         Coordinates,
         load_default=Coordinates.WGS_84,
@@ -368,14 +361,9 @@ class TemplateForm(Strict):
     """The bulletin's template, and nothing else."""
 
 
-class ReferenceJobForm(ReferenceForm):
-    """The options for a file of reference data that is checked or loaded in the background."""
-
-
-class StaffForm(_ListOfPeople, SheetForm):
+class StaffForm(_ListOfPeople):
     """Whether a list of staff is only checked, and the keys of unlisted posts to end, with commas between."""
 
-    dry_run = QueryFlag(load_default=False)
     separate_rows = Text(
         validate=_ROW_NUMBERS,
         metadata={"description": "Rows with the warning `same_name` that are another person, as `3,17`."},

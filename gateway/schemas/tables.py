@@ -28,15 +28,22 @@ class SheetForm(Strict):
     )
 
 
+class ImportForm(SheetForm):
+    """The sheet and columns of a file, and whether it is only checked."""
+
+    dry_run = QueryFlag(load_default=False)
+
+
 def pop_choice(form: dict[str, Any]) -> TableChoice:
     """Take the fields of `SheetForm` out of a form. Raises: Invalid."""
-    return TableChoice(sheet=form.pop("sheet"), columns=pop_pairs(form, "columns"), ask=form.pop("ask"))
+    columns = pop_json(form, "columns", dict[str, str])
+    return TableChoice(sheet=form.pop("sheet"), columns=columns, ask=form.pop("ask"))
 
 
-def pop_pairs(form: dict[str, Any], name: str) -> dict[str, str]:
-    """Take a field with a JSON object out of a form. Raises: Invalid."""
+def pop_json[T](form: dict[str, Any], name: str, type_: type[T]) -> T:
+    """Take a field with a JSON object out of a form; a missing one is empty. Raises: Invalid."""
     try:
         # PostgreSQL cannot store a null character.
-        return msgspec.json.decode(form.pop(name).replace(r"\u0000", ""), type=dict[str, str])
+        return msgspec.json.decode(form.pop(name, "{}").replace(r"\u0000", ""), type=type_)
     except msgspec.DecodeError as error:
-        raise Invalid("a JSON object of strings is expected", field=name) from error
+        raise Invalid("a JSON object of the documented form is expected", field=name) from error

@@ -85,8 +85,8 @@ class Sheet(NamedTuple):
 def read(
     content: bytes, kind: SheetKind, choice: TableChoice = NO_CHOICE, *, remembered: Mapping[str, str]
 ) -> Sheet:
-    """Read a file. Raises: InvalidFile."""
-    match = match_file(content, _LAYOUTS[kind], choice, remembered=remembered, max_rows=MAX_ROWS[kind])
+    """Read a file, with the columns that are `remembered` from the last one. Raises: InvalidFile."""
+    match = match_file(content, _LAYOUTS[kind], choice, remembered={"": remembered}, max_rows=MAX_ROWS[kind])
     return _build_sheet(match, kind, choice)
 
 

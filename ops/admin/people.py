@@ -14,6 +14,7 @@ from contracts.registry.commands.imports import StartImport
 from contracts.registry.queries.imports import GetImport, GetImportFile
 from contracts.registry.views.imports import ImportState, ImportView
 from contracts.registry.views.people import ImportKind
+from contracts.tables import TableChoice
 from contracts.vocabulary import Role
 from ops.admin.service_database import open_service_database
 from ops.cell import Cell
@@ -52,6 +53,7 @@ class PeopleAdmin:
         content: bytes,
         *,
         kind: str,
+        choice: TableChoice,
         correct: bool,
         skip_faulty: bool,
         dry_run: bool,
@@ -63,6 +65,7 @@ class PeopleAdmin:
             import_id=uuid7(),
             kind=ImportKind(kind),
             content=seal_for(get_person_settings().vault.recipient().public, content),
+            choice=choice,
             correct=correct,
             skip_faulty=skip_faulty,
             dry_run=dry_run,

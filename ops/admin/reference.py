@@ -5,8 +5,7 @@ from datetime import date
 from contracts.envelope import uuid7
 from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.commands.reference import LoadReference, SetWorkingHours
-from contracts.registry.queries.reference import CheckReference, ExportReference, ListReferenceChanges
-from contracts.registry.views.outlines import Coordinates
+from contracts.registry.queries.reference import ExportReference, ListReferenceChanges
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges, ReferenceKind
 from ops.admin.service_database import (
     AT_THE_MACHINE,
@@ -23,25 +22,15 @@ class ReferenceAdmin:
     def __init__(self, databases: DatabaseUrls) -> None:
         self._databases = databases
 
-    def load(
-        self, content: bytes, *, on: date | None, dry_run: bool, coordinates: Coordinates = Coordinates.WGS_84
-    ) -> ReferenceChanges:
-        """Apply a file's changes from the day `on`; with `dry_run`, only return them."""
-        with open_service_database(self._databases, "registry") as database:
-            if dry_run:
-                query = CheckReference(content=content, on=on, coordinates=coordinates)
-                return queries.check_reference(database, make_operator_context(), query)
-            command = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=coordinates)
-            with database.writing(make_operator_context()) as uow:
-                return handlers.load(command, uow)
-
-    def load_outlines(self, command: LoadOutlines, *, dry_run: bool) -> ReferenceChanges:
-        """Store the outlines in a file; with `dry_run`, only return what would change."""
+    def load(self, command: LoadReference | LoadOutlines, *, dry_run: bool) -> ReferenceChanges:
+        """Store what a file holds; with `dry_run`, only return what would change."""
         with open_service_database(self._databases, "registry") as database:
             # What is not flushed is not stored.
             begin = database.transaction if dry_run else database.writing
             with begin(make_operator_context()) as uow:
-                return outline_files.load(command, uow)
+                if isinstance(command, LoadOutlines):
+                    return outline_files.load(command, uow)
+                return handlers.load(command, uow)
 
     def set_hours(self, hours: str, *, on: date) -> ReferenceChange:
         """Change the working hours from a day on."""

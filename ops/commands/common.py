@@ -9,6 +9,7 @@ from typing import Any
 
 import click
 
+from contracts.tables import TableChoice
 from ops import settings
 from ops.cell import DEFAULT_FOLDER, MOVED_TO, Cell, refuse_dangling_link
 from ops.errors import OperatorError
@@ -32,6 +33,17 @@ def cell_option[F: Callable[..., Any]](function: F) -> F:
         callback=_apply_settings,
         envvar="QIAOTOU_FOLDER",
         help=f"Folder of the cell, {shorten_for_help(DEFAULT_FOLDER)} by default.",
+    )(function)
+
+
+def sheet_option[F: Callable[..., Any]](function: F) -> F:
+    """Add the option `--sheet` to a command that imports a file, which receives it as `choice`."""
+    return click.option(
+        "--sheet",
+        "choice",
+        type=click.IntRange(1),
+        callback=lambda _context, _option, number: TableChoice(sheet=number and number - 1),
+        help="Which of the sheets with rows to read, counted from 1, if several fit.",
     )(function)
 
 

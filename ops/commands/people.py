@@ -15,7 +15,7 @@ from contracts.registry.views.people import ImportKind
 from contracts.row_faults import describe_row_fault
 from ops.admin.people import PeopleAdmin
 from ops.cell import Cell
-from ops.commands.common import cell_option, format_restart_command, is_help, require_cell
+from ops.commands.common import cell_option, format_restart_command, is_help, require_cell, sheet_option
 from ops.errors import OperatorError
 from ops.installation import COMMAND, adapt_commands
 from ops.runtime.display import Display
@@ -60,6 +60,7 @@ def rotate_key(cell: Cell) -> None:
 @click.argument("path", metavar="FILE", type=_FILE)
 @click.option("--community", help="Import for one community, such as c02.  [default: the whole district]")
 @_KIND
+@sheet_option
 @click.option("--correct", is_flag=True, help="Put persons on record right where the file differs.")
 @click.option("--skip-faulty", is_flag=True, help="Import the right rows although others have errors.")
 @click.option("--dry-run", is_flag=True, help="Only check the file.")

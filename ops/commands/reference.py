@@ -10,10 +10,12 @@ import msgspec
 
 from contracts.envelope import uuid7
 from contracts.registry.commands.outlines import LoadOutlines
+from contracts.registry.commands.reference import LoadReference
 from contracts.registry.views.outlines import MERIDIANS_DEG, Coordinates
 from contracts.registry.views.reference import ChangedField, ReferenceChange, ReferenceKind
+from contracts.tables import TableChoice
 from ops.admin.reference import ReferenceAdmin
-from ops.commands.common import cell_option, is_help, require_cell
+from ops.commands.common import cell_option, is_help, require_cell, sheet_option
 from ops.installation import COMMAND
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
@@ -52,6 +54,7 @@ def commands(context: click.Context, folder: Path) -> None:
     metavar="DEGREES",
     help="The central meridian of outlines in metres that do not name their zone, such as 114.",
 )
+@sheet_option
 @click.option("--leave-unmatched", is_flag=True, help="Leave out outlines of no known place.")
 @click.option("--allow-far", is_flag=True, help="Accept outlines far from the district's other places.")
 @click.option("--dry-run", is_flag=True, help="Only show what would change.")
@@ -62,6 +65,7 @@ def import_(
     path: Path,
     first_day: datetime | None,
     *,
+    choice: TableChoice,
     coordinates: str,
     meridian: int | None,
     leave_unmatched: bool,
@@ -73,7 +77,8 @@ def import_(
     on = None if first_day is None else first_day.date()
     content, system = path.read_bytes(), Coordinates(coordinates)
     if not (meridian or leave_unmatched or allow_far):
-        done = admin.load(content, on=on, dry_run=dry_run, coordinates=system)
+        table = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=system, choice=choice)
+        done = admin.load(table, dry_run=dry_run)
     elif on is None:
         outlines = LoadOutlines(
             command_id=uuid7(),
@@ -83,7 +88,7 @@ def import_(
             leave_unmatched=leave_unmatched,
             allow_far=allow_far,
         )
-        done = admin.load_outlines(outlines, dry_run=dry_run)
+        done = admin.load(outlines, dry_run=dry_run)
     else:
         raise click.UsageError("Outlines hold from today on: leave out --from.")
     if as_json:

@@ -4,9 +4,11 @@ import shutil
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 
+from contracts.registry.commands.reference import LoadReference
 from contracts.topology import name_department_user
 from demo.departments import Departments
 from ops.admin.departments import DepartmentAdmin
@@ -57,7 +59,9 @@ def before(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Before]:
         admin = DepartmentAdmin(cell, QUIET)
         admin.add(ADDED, zh="林业局", en="Forestry")
         admin.rotate(ROTATED)
-        ReferenceAdmin(district.servers.databases).load(b"code,dept\n0806,MZJ\n", on=None, dry_run=False)
+        ReferenceAdmin(district.servers.databases).load(
+            LoadReference(command_id=uuid4(), content=b"code,dept\n0806,MZJ\n"), dry_run=False
+        )
         admin.remove(REMOVED, drop_queue=False)
         worker, case_id, broker = district.person(WORKER), report(district), district.amqp("department.CGJ")
         clock.drain(district, within_s=120)
@@ -128,7 +132,9 @@ def test_a_restart_keeps_who_was_added_rotated_and_removed(before: Before, distr
 def test_departments_are_listed_by_the_names_that_the_district_gives_them(district: District) -> None:
     """They were those of the repository's files."""
     renamed = "code,zh,en\nGAF,区公安分局,District police\n".encode()
-    ReferenceAdmin(district.servers.databases).load(renamed, on=None, dry_run=False)
+    ReferenceAdmin(district.servers.databases).load(
+        LoadReference(command_id=uuid4(), content=renamed), dry_run=False
+    )
     names = {each.code: (each.name_zh, each.name_en) for each in DepartmentAdmin(district.cell, QUIET).all()}
     assert names["GAF"] == ("区公安分局", "District police")
 

@@ -10,8 +10,7 @@ from uuid import UUID
 from contracts.limits import Code, described
 from contracts.registry.events import Tier
 from contracts.registry.queries.base import RegistryQuery
-from contracts.registry.views.category_sheets import CategoryChoices
-from contracts.registry.views.outlines import Coordinates, Outlines
+from contracts.registry.views.outlines import Outlines
 from contracts.registry.views.reference import (
     CalendarView,
     CategoryView,
@@ -23,11 +22,8 @@ from contracts.registry.views.reference import (
     ReferenceChanges,
     ReferenceJobView,
     ReferenceKind,
-    ReferenceSheet,
     ReferenceTable,
 )
-from contracts.registry.views.units import UnitChoices
-from contracts.tables import NO_CHOICE, TableChoice
 from contracts.vocabulary import ChosenPlace, Point
 
 
@@ -97,19 +93,6 @@ class ListReferenceChanges(RegistryQuery[ReferenceChanges]):
     """The district's changes to its reference data, including scheduled ones, latest first."""
 
     method: ClassVar[str] = "reference_changes"
-
-
-class CheckReference(RegistryQuery[ReferenceChanges]):
-    """Preview the changes that a table would make."""
-
-    method: ClassVar[str] = "check_reference"
-    content: bytes
-    on: date | None = None
-    coordinates: Coordinates = Coordinates.WGS_84
-    holds: ReferenceSheet | None = None
-    choice: TableChoice = NO_CHOICE
-    categories: CategoryChoices | None = None
-    units: UnitChoices | None = None
 
 
 class ExportReference(RegistryQuery[ReferenceTable]):

@@ -23,12 +23,12 @@ from gateway.app_services import app_services, principal, send_command, send_que
 from gateway.auth.access import DISTRICT, OPERATOR, only
 from gateway.http.headers import command_id, derived_id
 from gateway.http.parsing import get_only_file, read_json
-from gateway.http.responses import answer
+from gateway.http.responses import XLSX, answer, answer_with_table
 from gateway.routes.intake.notes import fetch_display_names
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 from gateway.schemas.fields import Day, Nothing, QueryFlag, Strict, Text
-from gateway.schemas.tables import SheetForm, pop_choice, pop_pairs
+from gateway.schemas.tables import ImportForm, SheetForm, pop_choice, pop_json
 from gateway.tickets import exporting, importing, json_body, reply_drafts, sheet
 from gateway.tickets.import_report import SheetReport
 
@@ -36,16 +36,14 @@ routes = Routes("tickets", "The tickets of the city's 12345 platform, and a prev
 
 _HOTLINE = only(Role.HOTLINE)
 _READS_HISTORY = only(*map(Role, DISTRICT.roles or ()), Role.HOTLINE, Role.CLERK, Role.COMMITTEE)
-_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _PROBLEMS = ("unsupported_media_type", "key_reused")
 _RECORDS = body_of(json_body.TicketRecords)
 _REMOVAL_TIMEOUT_S = 25.0
 
 
-class TicketsForm(SheetForm):
+class TicketsForm(ImportForm):
     """The options of a ticket import: the columns, a dry run, and the places of some rows."""
 
-    dry_run = QueryFlag(load_default=False)
     grids = Text(load_default="{}", metadata={"description": 'JSON by row number: `{"7": "c01-g03"}`.'})
 
 
@@ -79,10 +77,9 @@ class ReplyCheck(Strict):
     dry_run = fields.Boolean(load_default=False, metadata={"description": "Only return the warnings."})
 
 
-class HistoryForm(SheetForm):
+class HistoryForm(ImportForm):
     """The options of a history import: the columns, a dry run, and the row at which to resume."""
 
-    dry_run = QueryFlag(load_default=False)
     start = fields.Integer(load_default=0, validate=validate.Range(0, 2**31, error="out_of_range"))
     import_id = fields.UUID(
         load_default=None, metadata={"description": "The same for all requests with one file."}
@@ -131,7 +128,7 @@ def import_city_tickets(form: dict[str, Any]) -> Response:
     A ticket that the city has sent back goes on with the city's reason and deadline, once for each return.
     The tickets can also be sent as JSON, with the same rules and report.
     """
-    key, grids = command_id(principal().subject), pop_pairs(form, "grids")
+    key, grids = command_id(principal().subject), pop_json(form, "grids", dict[str, str])
     if request.is_json:
         body = read_json(request, _RECORDS())
         return answer(
@@ -146,7 +143,7 @@ def import_city_tickets(form: dict[str, Any]) -> Response:
     "/city-tickets/results",
     _HOTLINE,
     form=SheetForm,
-    binary=(_XLSX,),
+    binary=(XLSX,),
     keyed=False,
     problems=("unsupported_media_type",),
 )
@@ -154,14 +151,14 @@ def city_ticket_results(form: dict[str, Any]) -> Response:
     """Return the spreadsheet of tickets in the part `file` as .xlsx, with each result in its row."""
     found = _read_sheet(form, SheetKind.TICKETS)
     found.match.require_settled()
-    return _answer_with_workbook(exporting.export_sheet(found), "12345-results")
+    return answer_with_table(exporting.export_sheet(found), "12345-results.xlsx")
 
 
-@routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(_XLSX,))
+@routes.view("GET", "/city-tickets/results", _HOTLINE, query=DayOfImport, binary=(XLSX,))
 def city_ticket_results_of_day(query: dict[str, Any]) -> Response:
     """Return the results of the tickets that were imported or returned on one day as .xlsx."""
     day = query["on"] or to_local_day(system_time())
-    return _answer_with_workbook(exporting.export_day(day), f"12345-results-{day}")
+    return answer_with_table(exporting.export_day(day), f"12345-results-{day}.xlsx")
 
 
 @routes.view("GET", "/city-tickets/replies", _HOTLINE, public_api=True, query=CaseOfReply, answer=ReplyDrafts)
@@ -189,13 +186,6 @@ def confirm_city_ticket_replies(body: dict[str, Any]) -> Response:
     dry_run = body.pop("dry_run")
     command = ConfirmReplies(command_id=command_id(principal().subject), **body)
     return answer(reply_drafts.confirm(command, dry_run=dry_run))
-
-
-def _answer_with_workbook(content: bytes, name: str) -> Response:
-    response = Response(content, content_type=_XLSX)
-    response.headers["Cache-Control"] = "private, no-store"
-    response.headers["Content-Disposition"] = f'attachment; filename="{name}.xlsx"'
-    return response
 
 
 @routes.view("POST", "/history/imports", OPERATOR, form=HistoryForm, answer=SheetReport, problems=_PROBLEMS)

@@ -27,12 +27,12 @@ from gateway.auth.access import only
 from gateway.http.headers import command_id, derived_id
 from gateway.http.parsing import get_only_file
 from gateway.http.refusals import PayloadTooLarge
-from gateway.http.responses import answer
+from gateway.http.responses import CSV, XLSX, answer, answer_with_table
 from gateway.routes.registry.people import explain_faults
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import LongImportForm
 from gateway.schemas.derived import query_of
-from gateway.schemas.tables import pop_choice
+from gateway.schemas.tables import pop_choice, pop_json
 from gateway.settings import MIB
 
 routes = Routes("imports", "Background imports of people and property units.")
@@ -41,8 +41,6 @@ _IMPORT = "/people/import-jobs/<uuid:import_id>"
 _EDITORS = only(Role.COMMITTEE, Role.CLERK, Role.OPERATOR)
 _EstateName = Annotated[str, msgspec.Meta(pattern=r"^[^\x00-\x1f]{1,200}$")]
 _QuestionKey = Annotated[str, msgspec.Meta(pattern=r"^(\d{1,7}\.[a-z_]{1,40}\.)?[a-z_]{1,40}$")]
-_CSV = "text/csv"
-_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 # Registry reads the file before it answers.
 _TIMEOUT_S = 60.0
 # In a request it grows by a third, and the broker takes 8 MB.
@@ -50,15 +48,12 @@ _MAX_PACKED_BYTES = 5 * MIB
 _MAX_RESULT_BYTES = 64 * MIB
 
 
-@routes.view("GET", "/people/import-samples/<kind>", _EDITORS, binary=(_XLSX,), problems=("not_found",))
+@routes.view("GET", "/people/import-samples/<kind>", _EDITORS, binary=(XLSX,), problems=("not_found",))
 def import_sample(kind: str) -> Response:
     """Return an empty table (.xlsx) for `persons` or `units`; its second sheet explains the columns."""
     if kind not in list(ImportKind):
         raise NotFound
-    found = send_query(GetImportSample(kind=ImportKind(kind)))
-    response = Response(found.content, content_type=_XLSX)
-    response.headers["Content-Disposition"] = f'attachment; filename="{kind}.xlsx"'
-    return response
+    return answer_with_table(send_query(GetImportSample(kind=ImportKind(kind))).content, f"{kind}.xlsx")
 
 
 @routes.view(
@@ -95,29 +90,15 @@ def start_import(form: dict[str, Any]) -> Response:
         raise PayloadTooLarge(limit_bytes=_MAX_PACKED_BYTES)
     if (choice := pop_choice(form)) != NO_CHOICE:
         form["choice"] = choice
-    if estates := form.pop("estates", None):
-        form["estates"] = _parse_estates(estates)
-    if answers := form.pop("answers", None):
-        form["answers"] = _parse_answers(answers)
+    if estates := pop_json(form, "estates", dict[_EstateName, _EstateName]):
+        form["estates"] = estates
+    if answers := pop_json(form, "answers", dict[_QuestionKey, ImportAnswer]):
+        form["answers"] = answers
     message = StartImport(
         command_id=command, import_id=derived_id(command, "import"), content=content, **form
     )
     receipt = send_command(message, timeout_s=_TIMEOUT_S)
     return answer(receipt, status=202, location=f"/people/import-jobs/{receipt.import_id}")
-
-
-def _parse_estates(text: str) -> dict[str, str]:
-    try:
-        return msgspec.json.decode(text, type=dict[_EstateName, _EstateName])
-    except msgspec.DecodeError as error:
-        raise Invalid("give each misspelt estate with its right name", field="estates") from error
-
-
-def _parse_answers(text: str) -> dict[str, ImportAnswer]:
-    try:
-        return msgspec.json.decode(text, type=dict[_QuestionKey, ImportAnswer])
-    except msgspec.DecodeError as error:
-        raise Invalid("give each question's key with its answer", field="answers") from error
 
 
 @routes.view(
@@ -165,7 +146,7 @@ def get_import(query: dict[str, Any], import_id: UUID) -> Response:
     f"{_IMPORT}/file",
     _EDITORS,
     public_api=True,
-    binary=(_CSV,),
+    binary=(CSV,),
     problems=("not_found", "import_not_finished"),
 )
 def import_file(import_id: UUID) -> Response:
@@ -176,7 +157,4 @@ def import_file(import_id: UUID) -> Response:
     reader = Recipient()
     found = send_query(GetImportFile(import_id=import_id, reader=reader.public), timeout_s=_TIMEOUT_S)
     content = reader.open(found.content, max_bytes=_MAX_RESULT_BYTES)
-    response = Response(content, content_type=f"{_CSV}; charset=utf-8; header=present")
-    response.headers["Cache-Control"] = "private, no-store"
-    response.headers["Content-Disposition"] = f'attachment; filename="import-{import_id}.csv"'
-    return response
+    return answer_with_table(content, f"import-{import_id}.csv")

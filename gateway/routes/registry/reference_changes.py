@@ -3,11 +3,10 @@
 from typing import Any
 from uuid import UUID
 
-import msgspec
 from flask import Response, request
 from msgspec.structs import replace
 
-from chassis.refusal import Invalid, NotFound
+from chassis.refusal import NotFound
 from contracts.intake.queries import CountOpenCases
 from contracts.registry.commands import reference
 from contracts.registry.queries.reference import (
@@ -31,17 +30,16 @@ from gateway.auth.access import only
 from gateway.http.errors import document, wants_chinese
 from gateway.http.headers import command_id, derived_id
 from gateway.http.parsing import get_only_file
-from gateway.http.responses import answer
+from gateway.http.responses import CSV, answer, answer_with_table
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import ReferenceJobForm, YearForm
-from gateway.schemas.tables import pop_choice
+from gateway.schemas.tables import pop_choice, pop_json
 
 routes = Routes("reference changes", "Changes to places, categories, departments and working days.")
 
 _OPERATOR = only(Role.OPERATOR)
 _PROBLEMS = ("unfit_reference", "key_reused")
 _TIMEOUT_S = 30.0
-_CSV = "text/csv"
 _TABLES: dict[str, ExportReference | ExportCommunities] = {
     "categories": ExportReference(kind=ReferenceKind.CATEGORY),
     "communities": ExportCommunities(),
@@ -102,17 +100,6 @@ routes.command(
 )
 
 
-def _read_options(form: dict[str, Any]) -> dict[str, Any]:
-    """Return the fields of a `ReferenceForm` as those of a message. Raises: Invalid."""
-    options: dict[str, Any] = {"choice": pop_choice(form)}
-    for field, type_ in (("categories", CategoryChoices), ("units", UnitChoices)):
-        try:
-            options[field] = msgspec.json.decode(form[field], type=type_)
-        except msgspec.DecodeError as error:
-            raise Invalid(str(error), field=field) from error
-    return form | options
-
-
 @routes.view(
     "POST",
     "/reference/jobs",
@@ -133,9 +120,10 @@ def start_reference_job(form: dict[str, Any]) -> Response:
     """
     command, content = command_id(principal().subject), get_only_file(request).stream.read()
     job_id = derived_id(command, "reference job")
-    message = reference.StartReferenceJob(
-        command_id=command, job_id=job_id, content=content, **_read_options(form)
-    )
+    form["choice"] = pop_choice(form)
+    form["categories"] = pop_json(form, "categories", CategoryChoices)
+    form["units"] = pop_json(form, "units", UnitChoices)
+    message = reference.StartReferenceJob(command_id=command, job_id=job_id, content=content, **form)
     receipt = send_command(message, timeout_s=_TIMEOUT_S)
     return answer(receipt, status=202, location=f"/reference/jobs/{job_id}")
 
@@ -162,7 +150,7 @@ def _translate(refusal: ReferenceRefusal) -> ReferenceRefusal:
     return replace(refusal, detail=said.detail or said.title)
 
 
-@routes.view("GET", "/reference/tables/<table>", _OPERATOR, binary=(_CSV,), problems=("not_found",))
+@routes.view("GET", "/reference/tables/<table>", _OPERATOR, binary=(CSV,), problems=("not_found",))
 def reference_table(table: str) -> Response:
     """Return the current `categories`, `departments` or `places` as a file, to edit and upload again.
 
@@ -170,14 +158,8 @@ def reference_table(table: str) -> Response:
     """
     if table not in _TABLES:
         raise NotFound
-    found = send_query(_TABLES[table])
     # Excel recognises UTF-8 by its byte order mark.
-    response = Response(
-        found.content.encode("utf-8-sig"), content_type=f"{_CSV}; charset=utf-8; header=present"
-    )
-    response.headers["Cache-Control"] = "private, no-store"
-    response.headers["Content-Disposition"] = f'attachment; filename="{table}.csv"'
-    return response
+    return answer_with_table(send_query(_TABLES[table]).content.encode("utf-8-sig"), f"{table}.csv")
 
 
 @routes.view(

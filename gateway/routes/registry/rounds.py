@@ -25,6 +25,7 @@ from contracts.registry.views.rounds import Met
 from contracts.vocabulary import Role
 from gateway.app_services import send_query
 from gateway.auth.access import PUBLIC, only
+from gateway.http.responses import answer_with_table
 from gateway.routes.common import WORDS
 from gateway.routes.open_data import build_csv_query
 from gateway.routing.routes import Routes
@@ -171,9 +172,5 @@ def diary_file(query: dict[str, Any]) -> Response:
             said = (_MET[each.met], each.heard, each.promise, each.promise_by, each.case_id)
             table.writerow(map(cell, (each.at, each.by, *place, *said)))
         if (cursor := page.next_cursor) is None:
-            headers = {
-                "Content-Disposition": 'attachment; filename="diary.csv"',
-                "Cache-Control": "private, no-store",
-            }
-            return Response(file.getvalue().encode("utf-8-sig"), mimetype="text/csv", headers=headers)
+            return answer_with_table(file.getvalue().encode("utf-8-sig"), "diary.csv")
     raise Invalid("too many entries for one file; choose a shorter period", field="since")

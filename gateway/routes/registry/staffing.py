@@ -16,7 +16,7 @@ from gateway.app_services import public_url, send_query
 from gateway.auth.access import OPERATOR
 from gateway.http.parsing import get_only_file
 from gateway.http.refusals import PayloadTooLarge
-from gateway.http.responses import answer
+from gateway.http.responses import XLSX, answer, answer_with_table
 from gateway.routes.registry.accounts import update_sessions
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import StaffForm
@@ -25,16 +25,13 @@ from gateway.schemas.tables import pop_choice
 
 routes = Routes("staffing", "Accounts from a list of staff, and their invitation slips.")
 
-_XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _TIMEOUT_S = 30.0
 
 
-@routes.view("GET", "/staff-lists/sample", OPERATOR, binary=(_XLSX,))
+@routes.view("GET", "/staff-lists/sample", OPERATOR, binary=(XLSX,))
 def staff_sample() -> Response:
     """Return an empty list of staff (.xlsx); its second sheet explains the columns."""
-    response = Response(send_query(GetStaffSample(), timeout_s=_TIMEOUT_S).content, content_type=_XLSX)
-    response.headers["Content-Disposition"] = 'attachment; filename="staff.xlsx"'
-    return response
+    return answer_with_table(send_query(GetStaffSample(), timeout_s=_TIMEOUT_S).content, "staff.xlsx")
 
 
 @routes.view(

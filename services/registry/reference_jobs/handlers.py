@@ -18,7 +18,7 @@ from contracts.registry.queries.reference import GetReferenceJob
 from contracts.registry.views.imports import ImportState
 from contracts.registry.views.reference import ReferenceJobView
 from contracts.vocabulary import Role
-from services.registry.places.reference.tables import MAX_BYTES
+from services.registry.places.reference.sheets import MAX_BYTES
 from services.registry.reference_jobs import repository
 from services.registry.reference_jobs.repository import KEPT_FOR, Job, Jobs
 from services.registry.residents.imports.job import MAX_UNFINISHED, TooManyImports

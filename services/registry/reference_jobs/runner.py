@@ -19,7 +19,7 @@ from services.registry.places.organisation.place import Place
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidRows
 from services.registry.places.reference.handlers import load_file
-from services.registry.places.reference.tables import MAX_BYTES
+from services.registry.places.reference.sheets import MAX_BYTES
 from services.registry.reference_jobs import repository
 from services.registry.reference_jobs.outcome import summarise_changes
 from services.registry.reference_jobs.repository import KEPT_FOR, Job, Jobs

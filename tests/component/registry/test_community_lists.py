@@ -17,7 +17,7 @@ from services.registry.places.reference import communities
 from services.registry.places.reference.adding import Tree
 from services.registry.places.reference.errors import InvalidReference
 from services.registry.places.reference.listed_places import build_places
-from services.registry.places.reference.tables import read_reference_table
+from services.registry.places.reference.sheets import read_sheet
 
 TODAY = date(2026, 3, 2)
 DISTRICT = Place(
@@ -106,7 +106,7 @@ VARIANTS = {
 def added(content, known=(DISTRICT,)):
     tree = Tree({each.code: each for each in known}, TODAY)
     try:
-        return list(build_places(list(communities.parse_entries(read_reference_table(content))), tree))
+        return list(build_places(list(communities.parse_entries(read_sheet(content).table)), tree))
     except ReferenceDataError as error:
         raise InvalidReference.from_error(error) from error
 
@@ -256,4 +256,4 @@ def test_a_refusal_does_not_quote_people_as_columns(content):
     ],
 )
 def test_columns_whose_content_is_not_kept_are_named(content, unused):
-    assert communities.list_unused_columns(read_reference_table(content.encode())) == unused
+    assert communities.list_unused_columns(read_sheet(content.encode()).table) == unused

@@ -16,7 +16,8 @@ from contracts.registry.views.people import ImportKind
 from services.registry.places.calendar.notice import parse_notice
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference.errors import InvalidReference
-from services.registry.places.reference.tables import parse_definitions, read_reference_table
+from services.registry.places.reference.sheets import read_sheet
+from services.registry.places.reference.tables import parse_definitions
 from services.registry.residents.imports import units
 from services.registry.residents.imports.columns import Faults
 from services.registry.residents.imports.layouts import LAYOUTS
@@ -62,9 +63,7 @@ def imported(kind: str, content: bytes) -> Any:
     if kind == "calendar":
         return parse_notice(content)
     if kind not in list(ImportKind):
-        return list(
-            parse_definitions(read_reference_table(content), on=TODAY, known=lambda *_: None).values()
-        )
+        return list(parse_definitions(read_sheet(content).table, on=TODAY, known=lambda *_: None).values())
     faults, table = Faults(), read(content, LAYOUTS[ImportKind(kind)], max_rows=10, max_bytes=100_000)
     if kind == "units":
         found = [
@@ -146,7 +145,7 @@ def test_a_cell_of_reference_data_that_cannot_be_read_is_named_in_words(
 ) -> None:
     with pytest.raises(ReferenceDataError) as refusal:
         parse_definitions(
-            read_reference_table(f"code,{column}\nc01-g09,{cell}\n".encode()), on=TODAY, known=lambda *_: None
+            read_sheet(f"code,{column}\nc01-g09,{cell}\n".encode()).table, on=TODAY, known=lambda *_: None
         )
     told = InvalidReference.from_error(refusal.value)
     assert f"row 2, {english}" in format_detail(told.code, str(told), told.fields, chinese=False)
@@ -155,9 +154,7 @@ def test_a_cell_of_reference_data_that_cannot_be_read_is_named_in_words(
 
 def test_a_row_of_reference_data_is_named_in_both_languages() -> None:
     with pytest.raises(ReferenceDataError) as refusal:
-        parse_definitions(
-            read_reference_table("code,zh\nc01-g09,九\n".encode()), on=TODAY, known=lambda *_: None
-        )
+        parse_definitions(read_sheet("code,zh\nc01-g09,九\n".encode()).table, on=TODAY, known=lambda *_: None)
     told = InvalidReference.from_error(refusal.value)
     assert format_detail(told.code, str(told), told.fields, chinese=True).startswith(
         "第2行：还没有编码为 c01-g09 的地点"

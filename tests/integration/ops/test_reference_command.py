@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner, Result
 
+from chassis.spreadsheet import Worksheet, write_workbook
 from ops.admin.reference import ReferenceAdmin
 from ops.commands.reference import commands
 from tests.support.outlines import zipped_shapefile
@@ -39,6 +40,15 @@ def district(database: Callable[[str], str]) -> Iterator[District]:
     seed_with_places(made.registry)
     yield made
     made.registry.close()
+
+
+def test_one_of_several_lists_of_grids_is_chosen_by_its_sheet(district: District, tmp_path: Path) -> None:
+    file = tmp_path / "grids.xlsx"
+    sheets = (Worksheet(name, [("社区", "网格"), (name, "第一网格")]) for name in ("东湖社区", "西湖社区"))
+    file.write_bytes(write_workbook(sheets))
+    assert district.run("import", str(file)).exit_code != 0
+    added = json.loads(district.said("import", str(file), "--sheet", "2", "--json"))["items"]
+    assert {each["name_zh"][:4] for each in added} == {"西湖社区"}
 
 
 def test_an_exported_table_is_changed_checked_and_imported_from_a_day_on(

@@ -105,8 +105,8 @@ def _match_columns(database: Database, query: LoadStaff) -> Match:
     if len(query.content) > MAX_STAFF_FILE_BYTES:
         raise InvalidFile("too_large")
     with database.reading() as connection:
-        remembered = mappings.load_column_mappings(connection, query.choice, kind=_KIND)
-    return match_file(query.content, LAYOUT, query.choice, remembered={}, forms=remembered, max_rows=MAX_ROWS)
+        remembered = mappings.load_column_mappings(connection, kind=_KIND)
+    return match_file(query.content, LAYOUT, query.choice, remembered=remembered, max_rows=MAX_ROWS)
 
 
 def _load_directory(uow: UnitOfWork) -> Directory:

@@ -82,9 +82,9 @@ class Entry(NamedTuple):
     district: str | None = None
 
 
-def is_list_of_communities(table: Table) -> bool:
+def is_list_of_communities(columns: Sequence[Column]) -> bool:
     """Return whether a table without grids lists communities, and not something that lies in them."""
-    headings = [each for each in table.columns if compact(each.heading) != "序号"]
+    headings = [each for each in columns if compact(each.heading) != "序号"]
     if any(_NOT_OF_COMMUNITIES.search(each.heading) for each in headings):
         return False
     return len(headings) == 1 or any(

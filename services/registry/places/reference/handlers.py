@@ -1,6 +1,6 @@
 """Command handlers for reference data, and the timer that publishes scheduled changes."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
 from functools import partial
@@ -49,7 +49,7 @@ from services.registry.places.outlines.positions import convert_positions
 from services.registry.places.reference import buildings, change, communities, outline_files, unit_files
 from services.registry.places.reference.adding import Tree, find_free_category_code
 from services.registry.places.reference.category_change import iter_trimmed_remits
-from services.registry.places.reference.category_sheets.loading import CATEGORY_SHEET
+from services.registry.places.reference.category_sheets import loading as category_sheets
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
 from services.registry.places.reference.faulty_rows import load_or_list_faults
@@ -57,17 +57,20 @@ from services.registry.places.reference.listed_places import build_places
 from services.registry.places.reference.loaded import NOTHING, Loaded
 from services.registry.places.reference.progress import Progress, iter_without_progress
 from services.registry.places.reference.publishing import publish_versions
-from services.registry.places.reference.sheets import SheetKind, load_sheet
+from services.registry.places.reference.sheets import read_sheet
 from services.registry.places.reference.tables import (
     has_codes,
     has_positions,
     iter_in_named_streets,
     parse_definitions,
-    read_reference_table,
 )
 
 # The tiers whose places people add and find by name.
 _NAMED = (Tier.STREET, Tier.COMMUNITY, Tier.GRID)
+_LOADERS: Mapping[ReferenceSheet | None, Callable[[Table, asks.LoadReference, Draft, UnitOfWork], Loaded]] = {
+    ReferenceSheet.CATEGORIES: category_sheets.load,
+    ReferenceSheet.UNITS: unit_files.load,
+}
 
 
 def define_place(command: asks.DefinePlace, uow: UnitOfWork) -> ReferenceChange:
@@ -226,13 +229,14 @@ def load_file(command: asks.LoadReference, uow: UnitOfWork, progress: Progress) 
     if has_outlines(command.content):
         return Loaded(_load_outlines(command, uow, on=on).items)
     draft = _start_draft(uow, on, progress)
-    load_table = partial(_load_table, progress=progress)
-    # A list of places is recognised together with the tables that have codes, unless it is stated.
-    places = SheetKind(ReferenceSheet.COMMUNITIES, communities.WITHOUT_GRIDS, lambda _: False, load_table)
-    if (loaded := load_sheet((CATEGORY_SHEET, unit_files.SHEET, places), command, draft, uow)) is not None:
-        return loaded
-    table = read_reference_table(command.content)
-    return load_or_list_faults(table, lambda rows: load_table(rows, command, draft, uow))
+    holds, match, table = read_sheet(command.content, command.choice, command.holds)
+    load_rows = _LOADERS.get(holds, partial(_load_table, progress=progress))
+    loaded = Loaded()
+    if table is not None:
+        loaded = load_or_list_faults(table, lambda rows: load_rows(rows, command, draft, uow))
+    # The headings of a table with codes are ours, so only its sheet is chosen.
+    view = match.view() if holds else replace(match.view(), columns=(), fields=())
+    return loaded._replace(outcome=replace(loaded.outcome, holds=holds or msgspec.UNSET, match=view))
 
 
 def _load_table(

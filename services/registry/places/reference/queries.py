@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from msgspec.structs import asdict
 from sqlalchemy import Connection
 
 from chassis.context import Context
@@ -11,10 +10,9 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer, answer_in_context
 from chassis.refusal import Forbidden, NotFound
 from contracts.envelope import uuid7
-from contracts.registry.commands.reference import LoadReference, LoadYear
+from contracts.registry.commands.reference import LoadYear
 from contracts.registry.events import Tier
 from contracts.registry.queries.reference import (
-    CheckReference,
     CheckYear,
     ExportCommunities,
     ExportReference,
@@ -44,17 +42,6 @@ def list_changes(database: Database, principal: Principal, _query: ListReference
     with database.reading() as connection:
         found = list_versions(connection)
     return ReferenceChanges(version=find_last_number(found), items=tuple(list_version_changes(found)))
-
-
-def check_reference(database: Database, context: Context, query: CheckReference) -> ReferenceChanges:
-    """Return the changes that a table would make, without saving them.
-
-    Raises: Forbidden, Invalid, InvalidReference.
-    """
-    command = LoadReference(command_id=uuid7(), **asdict(query))
-    # Nothing is flushed, so nothing is stored or published.
-    with database.transaction(context) as uow:
-        return handlers.load(command, uow)
 
 
 def check_year(database: Database, context: Context, query: CheckYear) -> CalendarView:
@@ -98,6 +85,5 @@ QUERIES = (
     answer(ListReferenceChanges, list_changes),
     answer(ExportReference, export_reference),
     answer(ExportCommunities, export_communities),
-    answer_in_context(CheckReference, check_reference),
     answer_in_context(CheckYear, check_year),
 )

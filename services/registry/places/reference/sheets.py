@@ -1,57 +1,69 @@
-"""Recognises the kinds of sheet that districts keep in forms of their own."""
+"""Reads a file of reference data: a table with codes, or a sheet that a district keeps in its own form."""
 
-from collections.abc import Callable, Iterable
+from functools import partial
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
-from chassis.data.unit_of_work import UnitOfWork
 from chassis.tables.errors import InvalidFile
-from chassis.tables.heading import Layout
 from chassis.tables.matching import Match, match_file
 from chassis.tables.reader import Table, build_aligned_table
-from contracts.registry.commands.reference import LoadReference
 from contracts.registry.views.reference import ReferenceSheet
-from services.registry.places.reference.draft import Draft
-from services.registry.places.reference.faulty_rows import load_or_list_faults
-from services.registry.places.reference.loaded import Loaded
-from services.registry.places.reference.tables import MAX_BYTES
+from contracts.tables import NO_CHOICE, TableChoice
+from services.registry.places.reference import communities, tables, units
+from services.registry.places.reference.category_sheets import columns as categories
+
+MAX_BYTES = 5 * 1024 * 1024
+_MAX_ROWS, _MAX_CATEGORIES = 10_000, 2000
 
 
-class SheetKind(NamedTuple):
-    """A kind of sheet. `fits` says whether a file is of this kind, if the operator has not said so."""
+class Sheet(NamedTuple):
+    """What a file `holds`, or None for a table with codes. It has no `table` until its `match` is settled."""
 
-    name: ReferenceSheet
-    layout: Layout
-    fits: Callable[[Match], bool]
-    load: Callable[[Table, LoadReference, Draft, UnitOfWork], Loaded]
-    max_rows: int = 10_000
+    holds: ReferenceSheet | None
+    match: Match
+    table: Table | None
 
 
-def load_sheet(
-    kinds: Iterable[SheetKind], command: LoadReference, draft: Draft, uow: UnitOfWork
-) -> Loaded | None:
-    """Load a file as the stated kind, or as the first that fits; return None if none does.
-
-    Raises: InvalidFile, InvalidReference.
-    """
-    if len(command.content) > MAX_BYTES:
+def read_sheet(content: bytes, choice: TableChoice = NO_CHOICE, holds: ReferenceSheet | None = None) -> Sheet:
+    """Read a file as the stated kind, or as the first that fits. Raises: InvalidFile."""
+    if len(content) > MAX_BYTES:
         raise InvalidFile("too_large")
-    for kind in kinds:
-        if command.holds not in (None, kind.name):
-            continue
-        match = match_file(
-            command.content, kind.layout, command.choice, remembered={}, max_rows=kind.max_rows
-        )
-        if command.holds is None and not kind.fits(match):
-            continue
-        if command.choice.ask and not match.is_settled:
-            loaded = Loaded()
-        else:
-            loaded = _load(kind, build_aligned_table(match, max_rows=kind.max_rows), command, draft, uow)
-        return loaded._replace(outcome=replace(loaded.outcome, holds=kind.name, match=match.view()))
-    return None
+    holds, match = _recognise(content, choice, holds)
+    if choice.ask and not match.is_settled:
+        return Sheet(holds, match, None)
+    max_rows = _MAX_CATEGORIES if holds is ReferenceSheet.CATEGORIES else _MAX_ROWS
+    return Sheet(holds, match, build_aligned_table(match, max_rows=max_rows))
 
 
-def _load(kind: SheetKind, table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) -> Loaded:
-    return load_or_list_faults(table, lambda rows: kind.load(rows, command, draft, uow))
+def _recognise(
+    content: bytes, choice: TableChoice, holds: ReferenceSheet | None
+) -> tuple[ReferenceSheet | None, Match]:
+    match_with = partial(match_file, content, choice=choice, remembered={}, max_rows=_MAX_ROWS)
+    for kind, layout, fits in (
+        (ReferenceSheet.CATEGORIES, categories.LAYOUT, categories.is_category_sheet),
+        (ReferenceSheet.UNITS, units.LAYOUT, units.fits),
+    ):
+        if holds in (None, kind) and (fits(match := match_with(layout)) or holds):
+            return kind, match
+    coded = match_with(tables.LAYOUT)
+    has_codes = holds is None and not coded.missing
+    # A list by name may have a column of the district's own codes, and one of street offices.
+    if has_codes and coded.names - {"code", "street", "number"}:
+        return None, coded
+    if not (named := match_with(communities.LAYOUT)).missing:
+        return ReferenceSheet.COMMUNITIES, named
+    gridless = match_with(communities.WITHOUT_GRIDS)
+    if holds or (not gridless.missing and communities.is_list_of_communities(gridless.heading.columns)):
+        return ReferenceSheet.COMMUNITIES, gridless
+    if not has_codes:
+        _refuse(named)
+    return None, coded
+
+
+def _refuse(named: Match) -> None:
+    """Name the columns that a list of places lacks, and the codes if it has none. Raises: InvalidFile."""
+    try:
+        named.require_settled()
+    except InvalidFile as error:
+        if named.missing == named.layout.needed:
+            error.fields["columns"] = f"{error.fields['columns']}，或{tables.LAYOUT.get_heading('code')}"
+        raise

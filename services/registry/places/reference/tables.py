@@ -15,10 +15,10 @@ from msgspec.structs import replace
 
 from chassis.spreadsheet import format_cell
 from chassis.tables.cells import compact
-from chassis.tables.errors import InvalidFile, Unreadable
+from chassis.tables.errors import Unreadable
 from chassis.tables.heading import Layout
 from chassis.tables.own_numbers import normalise_own_number
-from chassis.tables.reader import Line, Table, read
+from chassis.tables.reader import Line, Table
 from chassis.tables.values import normalise_code, normalise_name, normalise_number, parse_day
 from contracts.registry.events import Tier
 from contracts.registry.views.imports import ImportState
@@ -30,7 +30,6 @@ from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableCellError
 from services.registry.places.organisation.place import Place
 from services.registry.places.organisation.version import Definition
-from services.registry.places.reference import communities
 from services.registry.places.reference.adding import Tree
 from services.registry.places.reference.category_rows import (
     HEADINGS,
@@ -79,7 +78,6 @@ LAYOUT = Layout(
     },
     needed=("code",),
 )
-_MAX_ROWS, MAX_BYTES = 10_000, 5 * 1024 * 1024
 _NAMED_OTHERWISE = {"zh": "name_zh", "en": "name_en", "dept": "department"}
 _DEPARTMENT_CODE = re.compile(r"[A-Z]+")
 _TASK = ("kind", "dept", "urgency", "limit")
@@ -129,41 +127,6 @@ _AMOUNTS = {"两": 2, "十五": 15, "二十": 20, "三十": 30, "六十": 60} | 
     word: number for number, word in enumerate("一二三四五六七八九十", start=1)
 }
 _LIMIT = re.compile(rf"(?P<amount>[0-9]+|{'|'.join(_AMOUNTS)})个?(?P<unit>{'|'.join(_LIMIT_UNITS)})以?内?")
-
-
-def read_reference_table(content: bytes) -> Table:
-    """Read a file with codes, or else a list of communities and grids by name. Raises: InvalidFile."""
-    coded = _read_with(content, LAYOUT)
-    # A list by name may have a column of the district's own codes, and one of street offices.
-    if isinstance(coded, Table) and {each.name for each in coded.columns} - {
-        None,
-        "code",
-        "street",
-        "number",
-    }:
-        return coded
-    named = _read_with(content, communities.LAYOUT)
-    if isinstance(named, Table):
-        return named
-    gridless = _read_with(content, communities.WITHOUT_GRIDS)
-    if isinstance(gridless, Table) and communities.is_list_of_communities(gridless):
-        return gridless
-    if isinstance(coded, Table):
-        return coded
-    lacking = named.fields.get("columns", "")
-    if lacking == "、".join(map(communities.LAYOUT.get_heading, communities.LAYOUT.needed)):
-        named.fields["columns"] = f"{lacking}，或{coded.fields.get('columns', '')}"
-    raise named
-
-
-def _read_with(content: bytes, layout: Layout) -> Table | InvalidFile:
-    """Return the table, or the refusal if it lacks a column. Raises: InvalidFile."""
-    try:
-        return read(content, layout, max_rows=_MAX_ROWS, max_bytes=MAX_BYTES)
-    except InvalidFile as error:
-        if error.fields["file"] != "column_missing":
-            raise
-        return error
 
 
 def has_codes(table: Table) -> bool:

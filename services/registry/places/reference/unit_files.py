@@ -8,14 +8,12 @@ from chassis.refusal import Invalid
 from chassis.tables.reader import Table
 from contracts.registry.commands.reference import LoadReference
 from contracts.registry.events import Tier
-from contracts.registry.views.reference import ReferenceSheet
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
 from services.registry.places.organisation.place import UNITS, Place
 from services.registry.places.reference import units
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.loaded import NOTHING, Loaded
-from services.registry.places.reference.sheets import SheetKind
 from services.registry.places.reference.unlisted_departments import list_unlisted_departments
 
 
@@ -46,6 +44,3 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
         unused_columns=units.list_unused_columns(table, plan.rows),
     )
     return Loaded(tuple(draft.save_departments(plan.departments)), outcome)
-
-
-SHEET = SheetKind(ReferenceSheet.UNITS, units.LAYOUT, units.fits, load)

@@ -35,7 +35,7 @@ def start(command: StartImport, uow: UnitOfWork) -> ImportReceipt:
     """导入: validate a file and queue its import. Raises: Forbidden, InvalidFile, TooManyImports."""
     community = require_import_community(uow.principal, correct=command.correct)
     choice = command.choice or NO_CHOICE
-    remembered = mappings.load_column_mappings(uow.connection, choice, kind=command.kind, community=community)
+    remembered = mappings.load_column_mappings(uow.connection, kind=command.kind, community=community)
     match = match_encrypted_file(command.content, command.kind, choice, remembered)
     rows = (
         len(build_aligned_table(match, max_rows=MAX_ROWS).lines) if match.is_settled or not choice.ask else 0

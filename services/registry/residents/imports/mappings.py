@@ -21,12 +21,8 @@ _READ = sa.text(
 _PERSONAL = re.compile(r"\d{7}")
 
 
-def load_column_mappings(
-    connection: Connection, choice: TableChoice, *, kind: str, community: str | None = None
-) -> Forms:
-    """Return the saved column mappings. They are empty for an API client that does not set `ask`."""
-    if not choice.ask:
-        return {}
+def load_column_mappings(connection: Connection, *, kind: str, community: str | None = None) -> Forms:
+    """Return the saved column mappings, by the key of their form."""
     return {row[0]: row[1] for row in connection.execute(_READ, {"kind": kind, "scope": community or ""})}
 
 
@@ -35,7 +31,7 @@ def save_column_mapping(
 ) -> None:
     """Save the mapping of an imported file's unusual headings for the next import.
 
-    Swapped columns are a mistake of one file, and are not remembered.
+    Swapped columns are a mistake of one file, and are not remembered. Nor is what a program chooses.
     """
     overrides = {
         field: heading
@@ -45,12 +41,5 @@ def save_column_mapping(
     }
     if choice.ask and overrides and not any(_PERSONAL.search(each.heading) for each in match.heading.columns):
         columns = msgspec.json.encode(overrides).decode()
-        connection.execute(
-            _SAVE,
-            {
-                "kind": kind,
-                "scope": community or "",
-                "form": compute_form_key(match.heading),
-                "columns": columns,
-            },
-        )
+        form = compute_form_key(match.heading)
+        connection.execute(_SAVE, {"kind": kind, "scope": community or "", "form": form, "columns": columns})

@@ -50,7 +50,6 @@ def compare_with_register(
     community: str | None,
     today: date,
     correct: bool = False,
-    is_previewed: bool = False,
 ) -> Outcome:
     """Compare the rows with the register; return the persons to add and the persons to correct.
 
@@ -99,7 +98,7 @@ def compare_with_register(
     _check_heads(fresh, changes, set(known.heads), faults)
     related = fresh.keys() | {row for row, each in changes.items() if each.residence != each.before}
     for rows in iter_yielding(_group_by_home(newcomers)):
-        _check_relatives(rows, related, known, faults, is_previewed=is_previewed)
+        _check_relatives(rows, related, known, faults)
     return Outcome([*fresh.values()], [*changes.values()], other_phones, [*completions.values()], matches)
 
 
@@ -163,12 +162,7 @@ def _group_by_home(newcomers: Sequence[Newcomer]) -> list[list[Newcomer]]:
 
 
 def _check_relatives(
-    rows: Sequence[Newcomer],
-    related: Container[int],
-    known: ExistingRecords,
-    faults: Faults,
-    *,
-    is_previewed: bool,
+    rows: Sequence[Newcomer], related: Container[int], known: ExistingRecords, faults: Faults
 ) -> None:
     """Record a fault for each row of a home that would be saved as a relative of the wrong head.
 
@@ -187,7 +181,7 @@ def _check_relatives(
     }
     own = heads[0] if heads else rows[0]
     # A refused head is often rewritten as "other", and the family below is left as it was.
-    is_rewritten = is_previewed and not names and own.has_relation and own.relation is Relation.OTHER
+    is_rewritten = not names and own.has_relation and own.relation is Relation.OTHER
     if not heads and not is_rewritten:
         return
     for each in rows:

@@ -34,7 +34,6 @@ from services.registry.residents.people.identity import RegisteredPerson
 from services.registry.residents.people.person import Household
 from services.registry.residents.people.settings import get_person_settings
 
-MAX_BYTES, MAX_ROWS = 5 * 1024 * 1024, 10_000
 # Yields the items that it is given, and may report how many there were.
 type Pace[T] = Callable[[Iterable[T]], Iterable[T]]
 
@@ -43,10 +42,9 @@ class ImportOptions(NamedTuple):
     """The options of a comparison: the kind of file, whether to correct, the community and the date.
 
     Without a community, the file may be about the whole district. `present_rows` are the rows whose people
-    are confirmed to be present, whatever a remark mentions. `is_previewed` means that somebody reads the
-    warnings before the import. In that case remarks and incomplete cells are used, and people on record get
-    the facts that they lack. `estates` maps each misspelt estate name to the right one. `answers` settle
-    the questions about doubtful cells. With `keeps_rows`, the plan has what a preview shows of each row.
+    are confirmed to be present, whatever a remark mentions. `estates` maps each misspelt estate name to the
+    right one. `answers` settle the questions about doubtful cells. With `keeps_rows`, the plan has what a
+    preview shows of each row.
     """
 
     kind: ImportKind
@@ -54,7 +52,6 @@ class ImportOptions(NamedTuple):
     community: str | None
     today: date
     present_rows: frozenset[int] = frozenset()
-    is_previewed: bool = False
     estates: Mapping[str, str] = {}
     answers: Mapping[str, ImportAnswer] = {}
     keeps_rows: bool = False
@@ -90,7 +87,7 @@ def fill_lines(table: Table, kind: ImportKind, *, grid: str | None = None) -> li
 
 
 def compare_rows(
-    connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line] = iter
+    connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line]
 ) -> Plan:
     """Compare rows with the data on record and return the plan."""
     faults = Faults(terms.answers)
@@ -156,20 +153,12 @@ def _compare_persons(
         each._replace(household=placed.homes.get(each.household, each.household)) for each in parsed
     )
     known = _load_existing(connection, newcomers, placed.list_new_households())
-    if terms.is_previewed:
-        persons.warn_of_occupied_homes(newcomers, known.register, faults)
+    persons.warn_of_occupied_homes(newcomers, known.register, faults)
     contradictions.question_living_alone(newcomers, known.register, faults)
     contradictions.question_phones(newcomers, known.register, faults, correct=terms.correct)
     new, changes, other_phones, completions, matches = persons.compare_with_register(
-        newcomers,
-        known,
-        faults,
-        community=terms.community,
-        today=today,
-        correct=terms.correct,
-        is_previewed=terms.is_previewed,
+        newcomers, known, faults, community=terms.community, today=today, correct=terms.correct
     )
-    completions = completions if terms.is_previewed else []
     vacant = find_newly_vacant_flats(connection, placed, faults)
     report = _build_report(table, len(new), len(newcomers), faults, terms, corrected=len(changes))
     passed_over = tuple(sorted((*report.passed_over, *(line.number for line in placed.vacant))))
@@ -191,18 +180,16 @@ def _screen_roster(
         faults,
         present_rows=terms.present_rows,
         demo=demo,
-        takes_contacts=terms.is_previewed and not terms.correct,
-        asks_phones=terms.is_previewed,
+        takes_contacts=not terms.correct,
     )
-    lines = plausibility.question_care_needs(lines, table.columns, faults, reads_remarks=terms.is_previewed)
-    if terms.is_previewed:
-        lines = salvage(lines, table.columns, faults, correct=terms.correct)
+    lines = plausibility.question_care_needs(lines, table.columns, faults)
+    lines = salvage(lines, table.columns, faults, correct=terms.correct)
     stand_ins = plausibility.find_stand_in_birthdays(YieldingList(table.lines))
     return plausibility.question_identities(lines, stand_ins, faults, today=terms.today)
 
 
 def compare_valid_rows(
-    connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line] = iter
+    connection: Connection, table: Table, lines: Sequence[Line], terms: ImportOptions, pace: Pace[Line]
 ) -> Plan:
     """Return the plan for the valid rows only; its report lists the faults of the skipped rows."""
     found: list[RowFault] = []

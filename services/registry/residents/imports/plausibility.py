@@ -44,16 +44,14 @@ def question_struck_cells(lines: Iterable[Line], faults: Faults) -> Iterator[Lin
         yield _without(line, left_out)
 
 
-def question_care_needs(
-    lines: Iterable[Line], columns: Sequence[Column], faults: Faults, *, reads_remarks: bool
-) -> Iterator[Line]:
+def question_care_needs(lines: Iterable[Line], columns: Sequence[Column], faults: Faults) -> Iterator[Line]:
     """Yield the rows without the care needs that are merged over several people, or struck in a remark."""
     roles = {each.position: role for each in columns if (role := get_column_role(each))}
     for line in lines:
         kept = line
         for at in sorted({*line.marks.merged, *line.marks.struck}):
             column, is_merged = roles.get(at), at in line.marks.merged
-            if column == "remark" and reads_remarks and at < len(line.row):
+            if column == "remark" and at < len(line.row):
                 stated, rest = split_remark(line.row[at].text)
                 code = "care_merged" if is_merged else "struck_cell"
                 if stated.keys() & CARE_NEEDS and not faults.confirm(line.number, column, code):

@@ -55,7 +55,7 @@ def match_encrypted_file(content: bytes, kind: ImportKind, choice: TableChoice, 
         raise Invalid("the file was not encrypted for registry", field="file") from error
     if len(found) > MAX_BYTES:
         raise InvalidFile("too_large")
-    return match_file(found, LAYOUTS[kind], choice, remembered={}, forms=remembered, max_rows=MAX_ROWS)
+    return match_file(found, LAYOUTS[kind], choice, remembered=remembered, max_rows=MAX_ROWS)
 
 
 def _run(job: Job, uow: UnitOfWork, database: Database) -> None:
@@ -88,7 +88,7 @@ def _import_file[T](job: Job, uow: UnitOfWork, database: Database) -> Job:
 
     assert job.content is not None, "a finished import is never claimed"
     community = require_import_community(job.principal, correct=job.correct)
-    remembered = mappings.load_column_mappings(uow.connection, job.choice, kind=job.kind, community=community)
+    remembered = mappings.load_column_mappings(uow.connection, kind=job.kind, community=community)
     match = match_encrypted_file(job.content, job.kind, job.choice, remembered)
     if not match.is_settled:
         return _ask_for_choice(job, match.view(get_column_role))
@@ -100,7 +100,6 @@ def _import_file[T](job: Job, uow: UnitOfWork, database: Database) -> Job:
         community,
         to_local_day(uow.now),
         frozenset(job.present_rows),
-        is_previewed=job.choice.ask,
         estates=job.estates,
         answers=job.answers,
         keeps_rows=job.choice.ask and job.dry_run,

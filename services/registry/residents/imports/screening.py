@@ -48,12 +48,11 @@ def screen_residents(
     present_rows: Container[int],
     demo: bool,
     takes_contacts: bool = False,
-    asks_phones: bool = False,
 ) -> Iterator[Line]:
     """Yield the rows of a roster with unusable phones and relations removed; record faults and warnings.
 
     With `takes_contacts`, a phone that is marked as a relative's becomes the row's emergency contact, unless
-    the row already has one. With `asks_phones`, a cell with several phones is a question.
+    the row already has one. A cell with several phones is a question.
     """
     reader = PresenceReader(columns, RESIDENTS)
     of_others = [
@@ -73,7 +72,7 @@ def screen_residents(
             several = [] if phone else [each for each in list_phones(cell.text) if is_phone(each, demo=demo)]
             if phone is not None and not is_borrowed:
                 cells["phone"] = Cell(phone)
-            elif len(several) > 1 and asks_phones and cells.keys() & {"id_number", "birthday"}:
+            elif len(several) > 1 and cells.keys() & {"id_number", "birthday"}:
                 _choose_phone(line.number, several, cells, faults, takes_contacts=takes_contacts)
             elif "id_number" in cells or "birthday" in cells:
                 code = "phone_of_another" if is_borrowed else "phone_left_out"
@@ -86,7 +85,7 @@ def screen_residents(
             else:
                 # Nothing else identifies this person, so the parser reports what is wrong with the phone.
                 cells["phone"] = cell
-        yield line._replace(cells=cells)
+        yield line if cells == line.cells else line._replace(cells=cells)
 
 
 def list_phones(text: str) -> list[str]:

@@ -39,7 +39,7 @@ _PERSON_BATCH_SIZE = 1000
 def write(
     plan: Plan,
     uow: UnitOfWork,
-    pace: Callable[[Iterable[Any]], Iterable[Any]] = iter,
+    pace: Callable[[Iterable[Any]], Iterable[Any]],
     *,
     import_id: UUID,
     correct: bool,
@@ -57,7 +57,7 @@ def write(
     _save_vacancies(plan, uow)
     if plan.deeds:
         _save_deeds(plan, uow, pace, recorder)
-    recorder.save(import_id, correct=correct, is_job=pace is not iter)
+    recorder.save(import_id, correct=correct)
     uow.after_commit(lambda: metrics.IMPORTED.labels(plan.report.kind).inc(plan.report.new))
 
 

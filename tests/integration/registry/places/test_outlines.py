@@ -18,14 +18,15 @@ from chassis.refusal import Refusal
 from contracts.registry.commands.outlines import LoadOutlines
 from contracts.registry.commands.reference import LoadReference
 from contracts.registry.queries.outlines import CheckOutlines
-from contracts.registry.queries.reference import CheckReference, FindGrid, ListOutlines
+from contracts.registry.queries.reference import FindGrid, ListOutlines
 from contracts.registry.views.outlines import Coordinates
 from contracts.registry.views.reference import ReferenceChange, ReferenceChanges
 from contracts.vocabulary import Point, Role
 from demo.district.seed import seed as seed_demo
 from services.registry.places.locating import find_grid
 from services.registry.places.outlines.queries import list_outlines
-from services.registry.places.reference import outline_files, queries
+from services.registry.places.reference import handlers as reference_handlers
+from services.registry.places.reference import outline_files
 from services.registry.service import COMMANDS
 from tests.support.outlines import middle_of, projected, zipped, zipped_shapefile
 
@@ -66,8 +67,10 @@ def test_a_demo_draws_each_community_and_grid_until_the_district_brings_its_own(
     before = drawn(staffed)
     assert (len(before), {fictional for fictional, _ in before.values()}) == (286, {True})
 
-    query = CheckReference(content=geojson("c01-g01"))
-    (looked,) = queries.check_reference(staffed, CONTEXT, query).items
+    with staffed.transaction(CONTEXT) as uow:
+        (looked,) = reference_handlers.load(
+            LoadReference(command_id=uuid4(), content=geojson("c01-g01")), uow
+        ).items
     assert (looked.code, [each.field for each in looked.fields]) == ("c01-g01", ["outline"])
     assert drawn(staffed) == before
 

@@ -29,7 +29,6 @@ from contracts.registry.commands.reference import (
 from contracts.registry.events import Tier
 from contracts.registry.queries.people import GetCommunity
 from contracts.registry.queries.reference import (
-    CheckReference,
     CheckYear,
     ExportReference,
     GetCalendarYear,
@@ -245,9 +244,8 @@ def load(database: Database, text: str, *, on: date | None = None) -> Any:
 
 
 def check(database: Database, content: bytes) -> ReferenceChanges:
-    return queries.check_reference(
-        database, Context(principal=OPERATOR, correlation_id="t"), CheckReference(content=content)
-    )
+    with database.transaction(Context(principal=OPERATOR, correlation_id="t")) as uow:
+        return handlers.load(LoadReference(command_id=uuid4(), content=content), uow)
 
 
 def test_a_file_is_loaded_as_a_spreadsheet_saves_it_and_only_what_differs_is_changed(

@@ -149,7 +149,7 @@ def test_a_ledgers_columns_are_asked_for_once_and_its_words_are_stored_encrypted
     assert (again.sheet, again.missing) == (None, ())
     west = imported(founded, content, CLERK, choice=TableChoice(ask=True, sheet=2), grid="c02-g03")
     assert (west.faults, west.new) == ((), 1)
-    assert started(founded, content)["fields"]["file"] == "column_missing"
+    assert started(founded, content)["fields"]["file"] == "several_sheets"
 
 
 def test_a_flat_is_marked_as_empty_only_while_nobody_lives_there(estate: Database) -> None:
@@ -167,10 +167,7 @@ def test_a_community_adds_missing_facts_and_overwrites_none(estate: Database) ->
         return a_csv(("住址", "姓名", "身份证号", "独居", "低保"), (AT_HOME, "王小花", WIFE, *facts))
 
     imported(estate, saying("是", ""))
-    assert imported(estate, saying("否", "是"), CLERK).completed == 0
-    assert [
-        imported(estate, saying("否", "是"), by, choice=ASK).completed for by in (OPERATOR, CLERK, CLERK)
-    ] == [
+    assert [imported(estate, saying("否", "是"), by).completed for by in (OPERATOR, CLERK, CLERK)] == [
         0,
         1,
         0,
@@ -217,7 +214,7 @@ def test_each_form_keeps_the_columns_that_people_chose(estate: Database) -> None
     for heading, columns in forms.items():
         imported(estate, her_row(heading, "无"), CLERK, choice=TableChoice(ask=True, columns=columns))
     imported(estate, her_row("其他", "无"), CLERK, choice=TableChoice(columns={"address": "其他"}))
-    again = (imported(estate, her_row(each, "无"), CLERK, choice=ASK) for each in forms)
+    again = (imported(estate, her_row(each, "无"), CLERK) for each in forms)
     assert [each.columns[-1].read_as for each in again] == ["remark", "remark", None]
 
 
@@ -282,7 +279,7 @@ class TestAPredecessorsLedger:
 
     def test_a_relatives_phone_becomes_the_emergency_contact(self, estate: Database) -> None:
         imported(estate, her_row("备注", ""), CLERK)
-        found = imported(estate, her_row("电话", "19912345678（女儿）"), CLERK, choice=ASK)
+        found = imported(estate, her_row("电话", "19912345678（女儿）"), CLERK)
         assert (found.completed, [each.code for each in found.warnings]) == (1, ["phone_as_contact"])
         (person,) = list_persons(estate, CLERK, ListPersons(place=HOME, cursor=None, limit=20)).items
         assert person.phone is None
@@ -313,7 +310,7 @@ class TestOnThePage:
             ("备注", "低保 已取消", 0, ["care_left_out"]),
             ("备注", "低保", 1, []),
         ):
-            found = imported(estate, her_row(heading, remark), CLERK, choice=ASK)
+            found = imported(estate, her_row(heading, remark), CLERK)
             assert (found.completed, [each.code for each in found.warnings]) == (completed, codes), remark
 
     def test_joining_people_whom_the_file_omits_is_pointed_out(self, estate: Database) -> None:

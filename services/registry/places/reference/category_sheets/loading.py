@@ -7,15 +7,12 @@ from chassis.local_time import to_local_day
 from chassis.tables.reader import Table
 from contracts.registry.commands.reference import LoadReference
 from contracts.registry.views.category_sheets import CategoryChoices
-from contracts.registry.views.reference import ReferenceSheet
 from services.registry.places.organisation.category import Category
 from services.registry.places.organisation.department import Department
-from services.registry.places.reference.category_sheets.columns import LAYOUT, is_category_sheet
 from services.registry.places.reference.category_sheets.plan import plan_sheet
 from services.registry.places.reference.draft import Draft
 from services.registry.places.reference.errors import InvalidReference
 from services.registry.places.reference.loaded import NOTHING, Loaded
-from services.registry.places.reference.sheets import SheetKind
 
 
 def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) -> Loaded:
@@ -34,6 +31,3 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
         raise refusal.add_row(plan.rows.get(str(refusal.fields["item"]))) from None
     unused = tuple(each.heading for each in table.columns if each.name is None and each.heading != "序号")
     return Loaded(tuple(changes), replace(NOTHING, categories=plan.preview, unused_columns=unused))
-
-
-CATEGORY_SHEET = SheetKind(ReferenceSheet.CATEGORIES, LAYOUT, is_category_sheet, load, max_rows=2000)

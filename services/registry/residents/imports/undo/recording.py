@@ -59,10 +59,10 @@ class Recorder:
         """Note something that the plan does not show, such as the owners that a unit had."""
         self._written.append(written)
 
-    def save(self, import_id: UUID, *, correct: bool, is_job: bool) -> None:
+    def save(self, import_id: UUID, *, correct: bool) -> None:
         """Store the entries and the import's record, unless the import has changed nothing.
 
-        A job has its transaction to itself, and writes in batches, since one statement could time out.
+        They are written in batches, since one statement could time out.
         """
         if not self._written:
             return
@@ -80,7 +80,7 @@ class Recorder:
                 content=each,
             )
             uow.store(Entries).put(entry.entry_id, entry)
-            if done % _BATCH_SIZE == 0 and is_job:
+            if done % _BATCH_SIZE == 0:
                 uow.keep()
                 uow.flush()
         buildings = {building_of[each] for each in places}
