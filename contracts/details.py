@@ -208,6 +208,10 @@ REASONS = {
     "too_many_rows": Text("too many rows", "行数过多"),
     "unknown": Text("not accepted here", "这里不能填写"),
     "unknown_column": Text("a column is not known", "有不认识的列"),
+    "unpacks_too_large": Text(
+        "too large to open, or has a stray cell far from the table; copy only the table into a new workbook",
+        "内容太多，或在远离表格的地方有多余的单元格；请只把表格复制到新的工作簿中",
+    ),
     "unsafe_character": Text("has a character that cannot be stored", "含有无法保存的字符"),
     # A document's number has the same faults in a form as in a file.
     **{

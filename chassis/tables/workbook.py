@@ -5,8 +5,6 @@ Parsing runs in a subprocess, because a small file in these formats can use unli
 
 import re
 from collections.abc import Callable
-from contextlib import suppress
-from pathlib import Path
 
 import msgspec
 
@@ -15,9 +13,8 @@ from chassis.tables.errors import InvalidFile
 from chassis.tables.isolation import run_isolated
 from chassis.tables.text_file import decode
 
-_PROGRAM = Path(__file__).with_name("workbook_program.py")
+_PROGRAM = ("-m", "chassis.tables.workbook_program")
 _MARKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
-_ODS = b"META-INF/manifest.xml"
 _WITHIN_S = 60.0
 _MARKUP = re.compile(
     rb"[\s\xef\xbb\xbf\xfe\xff]*(?:(?P<archive>MIME-Version:)|<[?!]|"
@@ -25,7 +22,6 @@ _MARKUP = re.compile(
     re.IGNORECASE,
 )
 _XML_WORKBOOK = re.compile(rb"<(\w+:)?Workbook[\s>]")
-_BIG5 = re.compile(rb"(charset|encoding)=.?big5", re.IGNORECASE)
 _FIRST_BYTES, _FIRST_ROWS = 4096, 40
 _decoder = msgspec.msgpack.Decoder(str | list[Worksheet])
 
@@ -42,7 +38,7 @@ def is_markup(content: bytes) -> bool:
 
 def read_markup_sheets(content: bytes, knows: Callable[[str], bool], *, max_rows: int) -> list[Worksheet]:
     """Return the sheets of an HTML or XML file; `knows` tests a heading. Raises: InvalidFile."""
-    content = _to_utf8(content)
+    content = decode(content).encode()
     if (start := _MARKUP.match(content)) and start["archive"]:
         raise InvalidFile("not_a_workbook")
     if _XML_WORKBOOK.search(content[:_FIRST_BYTES]):
@@ -54,18 +50,6 @@ def read_markup_sheets(content: bytes, knows: Callable[[str], bool], *, max_rows
         elif table.rows:
             sheets.append(table)
     return sheets
-
-
-def _to_utf8(content: bytes) -> bytes:
-    """Convert a file to UTF-8.
-
-    Exports often declare a wrong encoding, so the declaration is used only if the bytes do not show it.
-    """
-    if _BIG5.search(content[:_FIRST_BYTES]):
-        for encoding in ("utf-8-sig", "cp950"):
-            with suppress(UnicodeDecodeError):
-                return content.decode(encoding).encode()
-    return decode(content).encode()
 
 
 def _is_continuation(rows: list[Row], before: list[Row], knows: Callable[[str], bool]) -> bool:
@@ -83,14 +67,12 @@ def _is_continuation(rows: list[Row], before: list[Row], knows: Callable[[str], 
 
 def read_sheets(content: bytes, *, max_rows: int, markup: str = "") -> list[Worksheet]:
     """Return up to `max_rows` non-empty rows from each visible sheet. Raises: InvalidFile."""
-    written = run_isolated(("-I", str(_PROGRAM)), content, str(max_rows), markup, within_s=_WITHIN_S)
+    written = run_isolated(_PROGRAM, content, str(max_rows), markup, within_s=_WITHIN_S)
     try:
         found: str | list[Worksheet] = _decoder.decode(written)
     except msgspec.DecodeError:
-        found = "too_large"
-    if found in ("too_large", "not_a_workbook") and not markup and _ODS in content:
-        # The fast parser allocates the whole rectangle around the cells, so one far-off cell defeats it.
-        return read_sheets(content, max_rows=max_rows, markup="ods")
+        # calamine allocates the whole rectangle around the cells, so one far-off cell can be enough.
+        found = "unpacks_too_large"
     if isinstance(found, str):
         raise InvalidFile(found)
     return found

@@ -1,8 +1,8 @@
 """A workbook's struck and merged cells reach the lines that are read from it."""
 
 import io
-import struct
 import zipfile
+from pathlib import Path
 
 import pytest
 from openpyxl import Workbook
@@ -10,7 +10,7 @@ from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
-from chassis.tables import struck_cells
+from chassis.tables import formatting
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Line, read
 
@@ -44,19 +44,14 @@ def test_struck_cells_of_an_ods_file_are_found() -> None:
         '<t:table-cell t:number-columns-repeated="2"/><t:table-cell t:style-name="x"><p>甲</p></t:table-cell>'
         "<t:table-cell><p>乙</p></t:table-cell></t:table-row></t:table></d>"
     )
-    with zipfile.ZipFile(file := io.BytesIO(), "w") as packed:
+    with zipfile.ZipFile(io.BytesIO(), "w") as packed:
         packed.writestr("content.xml", content)
-    assert struck_cells.find_struck_cells(file.getvalue())[0] == {3: [2]}
+        assert formatting.read_ods(packed)[""].struck == {3: [2]}
 
 
-def test_struck_cells_of_an_xls_file_are_found_although_its_fonts_skip_a_number() -> None:
-    def record(kind: int, *numbers: int) -> bytes:
-        return struct.pack(f"<HH{len(numbers)}H", kind, 2 * len(numbers), *numbers)
-
-    start = record(0x31, 200, 0) * 4 + record(0x31, 200, 8) + record(0xE0, 0) + record(0xE0, 5)
-    book = start + record(0x85, len(start) + 12, 0) + record(0x0A)
-    sheet = record(0xFD, 1, 0, 0, 0, 0) + record(0xFD, 2, 1, 1, 0, 0) + record(0x0A)
-    assert struck_cells._find_in_xls(book + sheet) == [{3: [1]}]
+def test_struck_cells_of_an_xls_file_are_marked() -> None:
+    content = Path(__file__).with_name("struck.xls").read_bytes()
+    assert [set(line.struck) for line in lines_of(content)] == [set(), {"name"}, {"phone"}]
 
 
 @pytest.mark.parametrize(

@@ -16,8 +16,8 @@ def printed(program):
 @pytest.mark.parametrize(
     "modules", ["chassis.run, services.registry.service", "chassis.relay", "gateway.live.__main__"]
 )
-def test_a_process_loads_neither_rich_nor_openpyxl(modules):
-    program = f"import sys, {modules}; print(*{{'structlog', 'rich', 'openpyxl'}} & set(sys.modules))"
+def test_a_process_does_not_load_rich(modules):
+    program = f"import sys, {modules}; print(*{{'structlog', 'rich'}} & set(sys.modules))"
     assert printed(program) == "structlog"
 
 

@@ -1,7 +1,6 @@
 """Untidy files are read, or say which row to correct; nothing in them is dropped silently."""
 
 import io
-import zipfile
 from datetime import date
 from uuid import uuid4
 from xml.etree import ElementTree as ET
@@ -11,7 +10,6 @@ from openpyxl import Workbook, load_workbook
 from openpyxl.styles import Font
 
 from chassis.tables.errors import InvalidFile
-from chassis.tables.workbook import read_sheets
 from chassis.working_calendar import Year
 from contracts.details import format_detail
 from contracts.intake.views.hotline import SheetKind
@@ -50,7 +48,7 @@ def causes(faults):
 
 
 @pytest.mark.parametrize(
-    ("declared", "encoding"), [("gb2312", "utf-8-sig"), ("utf-8", "gbk"), ("", "utf-16"), ("big5", "big5")]
+    ("declared", "encoding"), [("gb2312", "utf-8-sig"), ("utf-8", "gbk"), ("", "utf-16")]
 )
 def test_a_web_page_is_read_with_its_merged_cells(declared, encoding):
     assert texts(PAGE.format(declared).encode(encoding)) == [
@@ -79,11 +77,11 @@ def test_the_visible_sheets_of_an_xml_workbook_are_read():
 @pytest.mark.parametrize(
     "text",
     [
-        BOOK.format('<!DOCTYPE Workbook [<!ENTITY a "b">]>', SHEET.format("&a;")),
+        BOOK.format("", SHEET.format(""))[:-30],
         "<html><frameset></frameset></html>",
         "MIME-Version: 1.0\n\n<table><tr><td>=E5</table>",
     ],
-    ids=["entities", "frames", "archive"],
+    ids=["cut short", "frames", "archive"],
 )
 def test_other_markup_has_to_be_saved_again(text):
     assert fault(text.encode()) == "not_a_workbook"
@@ -98,12 +96,14 @@ def test_a_stray_sign_names_its_row(row, word):
     assert word in detail
 
 
-def test_a_far_off_cell_does_not_make_a_workbook_too_large():
+def test_a_far_off_cell_is_read_or_named_as_the_cause():
     book = Workbook()
-    for at, value in {"B2": "姓名", "C2": "电话", "B3": "王", "C3": 1, "B4": "李", "XFD200000": "x"}.items():
+    for at, value in {"B2": "姓名", "C2": "电话", "B3": "王", "C3": 1, "B4": "李", "L1048576": "x"}.items():
         book.active[at] = value
     book.active.merge_cells("C3:C4")
     assert texts(saved(book)) == [(3, {"name": "王", "phone": "1"}), (4, {"name": "李", "phone": "1"})]
+    book.active["XFD200000"] = "x"
+    assert fault(saved(book)) == "unpacks_too_large"
 
 
 def test_cells_beyond_the_heading_are_listed_as_an_unused_column():
@@ -181,29 +181,6 @@ def test_one_of_several_sheets_is_chosen():
     asked, chosen = (sheet.read(untidy_ledger(), SheetKind.HISTORY, each, remembered={}) for each in choices)
     assert (asked.match.sheet, asked.lines) == (None, ())
     assert [each.text("text") for each in chosen.lines] == ["司马秋"]
-
-
-@pytest.mark.parametrize(("down", "across"), [(1_000_000, 16_000), (60_000, 1000)])
-def test_a_far_off_cell_does_not_make_an_ods_file_too_large(down, across):
-    cell = '<table:table-cell office:value-type="string"><text:p>{}</text:p></table:table-cell>'.format
-    row, file = "<table:table-row>{}{}</table:table-row>".format, io.BytesIO()
-    content = (
-        '<office:document-content xmlns:office="o" xmlns:table="t" xmlns:text="x">'
-        '<table:table table:name="甲">'
-        + row(cell("编号"), cell("内容"))
-        + f'<table:table-row table:number-rows-repeated="{down}"><table:table-cell/></table:table-row>'
-        + row(f'<table:table-cell table:number-columns-repeated="{across}"/>', cell("。"))
-        + "</table:table></office:document-content>"
-    )
-    with zipfile.ZipFile(file, "w") as packed:
-        packed.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
-        packed.writestr("META-INF/manifest.xml", "<manifest/>")
-        packed.writestr("content.xml", content)
-    ((name, found),) = read_sheets(file.getvalue(), max_rows=10)
-    assert (name, [(each.number, each.cells[-1].text) for each in found]) == (
-        "甲",
-        [(1, "内容"), (down + 2, "。")],
-    )
 
 
 def test_a_deadline_without_a_year_follows_its_report():

@@ -294,6 +294,7 @@ def test_a_filtered_row_is_found_in_an_open_document() -> None:
     with zipfile.ZipFile(stream, "w") as packed:
         packed.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
         packed.writestr("META-INF/manifest.xml", "<manifest:manifest/>")
-        packed.writestr("content.xml", f'<x><table:table table:name="一">{body}</table:table></x>')
+        spaces = 'xmlns:table="t" xmlns:office="o" xmlns:text="x"'
+        packed.writestr("content.xml", f'<x {spaces}><table:table table:name="一">{body}</table:table></x>')
     ((_, rows),) = read_sheets(stream.getvalue(), max_rows=MOST)
     assert [row.hidden for row in rows] == [False, False, True, False]

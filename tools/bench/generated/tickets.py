@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta
 from random import Random
 
-from openpyxl import Workbook
+from xlsxwriter import Workbook
 
 TICKET_HEADINGS = ("序号", "工单编号", "来电时间", "来电人", "联系电话", "事发地址", "诉求内容", "办理期限")
 HISTORY_HEADINGS = (
@@ -66,9 +66,9 @@ def make_history(count: int) -> Iterator[Sequence[object]]:
 
 def make_workbook(rows: Iterable[Sequence[object]]) -> bytes:
     """Return rows as an .xlsx file."""
-    book, file = Workbook(write_only=True), io.BytesIO()
-    sheet = book.create_sheet()
-    for row in rows:
-        sheet.append(list(row))
-    book.save(file)
+    file = io.BytesIO()
+    with Workbook(file, {"in_memory": True, "default_date_format": "yyyy-mm-dd hh:mm:ss"}) as book:
+        sheet = book.add_worksheet()
+        for number, row in enumerate(rows):
+            sheet.write_row(number, 0, row)
     return file.getvalue()

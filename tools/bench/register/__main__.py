@@ -7,8 +7,8 @@ from io import BytesIO
 from typing import Any
 
 import click
-import openpyxl
 from playwright.sync_api import sync_playwright
+from python_calamine import load_workbook
 
 from demo.http_client import Client
 from ops.cell import REPOSITORY, Cell
@@ -85,7 +85,7 @@ def _time_export(chromium: str, base: str) -> tuple[int, float]:
         with page.expect_download() as download:
             page.get_by_role("button", name="导出 Excel").click()
         content, seconds = download.value.path().read_bytes(), time.monotonic() - began
-    return openpyxl.load_workbook(BytesIO(content)).worksheets[0].max_row - 1, seconds
+    return load_workbook(BytesIO(content)).get_sheet_by_index(0, load_merged_cells=False).height - 1, seconds
 
 
 if __name__ == "__main__":
