@@ -2,16 +2,14 @@
 
 import csv
 import io
-import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterator
 from itertools import islice
 
 from chassis.tables.cells import Cell, Row
+from chassis.tables.encoding import decode
 from chassis.tables.errors import InvalidFile
 
-_MARKS = ((b"\xef\xbb\xbf", "utf-8-sig"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
 _DELIMITERS = ",\t;|，"
-_TABLE = re.compile(rf"[{_DELIMITERS}][^\r\n]*[\r\n]")
 # The heading is among the first rows; below a title and notes.
 _FIRST_ROWS = 40
 
@@ -30,30 +28,6 @@ def iter_rows(content: bytes, knows: Callable[[str], bool]) -> Iterator[Row]:
         if '"' in text:
             raise InvalidFile("not_a_table", quote_in_row=number + 1) from error
         raise InvalidFile("not_a_table") from error
-
-
-def decode(content: bytes) -> str:
-    """Decode a file by its byte order mark, else as UTF-8 or GB 18030. Raises: InvalidFile."""
-    for mark, encoding in _MARKS:
-        if content.startswith(mark):
-            return _decode_with_first_match(content, (encoding,))
-    if b"\0" in content and len(content) % 2 == 0:
-        # UTF-16 without its mark: one of two bytes is null in digits, commas and the ends of lines.
-        little = content[1::2].count(0) >= content[::2].count(0)
-        text = content.decode("utf-16-le" if little else "utf-16-be", errors="replace")
-        if _TABLE.search(text) and "\ufffd" not in text:
-            return text
-    return _decode_with_first_match(content, ("utf-8", "gb18030"))
-
-
-def _decode_with_first_match(content: bytes, encodings: Iterable[str]) -> str:
-    """Decode with the first of these encodings that fits. Raises: InvalidFile."""
-    for encoding in encodings:
-        try:
-            return content.decode(encoding)
-        except UnicodeDecodeError:
-            continue
-    raise InvalidFile("encoding")
 
 
 def _detect_delimiter(text: str, knows: Callable[[str], bool]) -> str:

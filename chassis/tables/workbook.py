@@ -9,9 +9,9 @@ from collections.abc import Callable
 import msgspec
 
 from chassis.tables.cells import Row, Worksheet
+from chassis.tables.encoding import decode
 from chassis.tables.errors import InvalidFile
 from chassis.tables.isolation import run_isolated
-from chassis.tables.text_file import decode
 
 _PROGRAM = ("-m", "chassis.tables.workbook_program")
 _MARKS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")

@@ -11,7 +11,6 @@ from typing import Any
 import pytest
 from openpyxl import Workbook
 
-from chassis.tables import text_file
 from chassis.tables.cells import Cell
 from chassis.tables.errors import InvalidFile
 from chassis.tables.heading import Layout
@@ -69,7 +68,7 @@ def fault(content: bytes) -> str:
 ROSTER = [(2, {"name": "王小花", "phone": "13800000001"}), (4, {"name": "欧阳,小花"})]
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gb18030", "utf-16", "utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gb18030", "utf-16"])
 @pytest.mark.parametrize("delimiter", [",", ";", "\t", "|"])
 @pytest.mark.parametrize("end", ["\r\n", "\n", "\r"])
 def test_text_is_read_in_every_encoding_with_every_delimiter(encoding: str, delimiter: str, end: str) -> None:
@@ -205,6 +204,8 @@ def test_what_is_no_table_is_told_by_a_word() -> None:
     assert fault(a_workbook(HEADING, ("王", "1"))[:400]) == "not_a_workbook"
     assert fault(b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" + bytes(8_000)) == "not_a_workbook"
     assert fault(b"\xff\xff\xff") == "encoding"
+    assert fault(b"\xef\xbb\xbf\xff") == "encoding"
+    assert fault("姓名,电话\n王,1\n".encode("utf-16-le")) in {"encoding", "not_a_table"}
     assert fault("姓名\0\n王\n".encode()) == "not_a_table"
     assert fault('姓名\n"王\n'.encode()) == "not_a_table"
     assert fault(b"") == "no_rows"
@@ -256,12 +257,6 @@ def test_nothing_that_stands_in_a_cell_is_printed(capfd: pytest.CaptureFixture[s
     book.active["A2"].number_format = "yyyy-mm-dd"
     assert len(texts(saved(book))) == 1
     assert capfd.readouterr() == ("", "")
-
-
-def test_a_byte_order_mark_decides() -> None:
-    assert text_file.decode("姓名".encode("utf-16")) == "姓名"
-    with pytest.raises(InvalidFile):
-        text_file.decode(b"\xef\xbb\xbf\xff")
 
 
 def test_a_hidden_row_refuses_its_file_by_number_but_a_hidden_note_does_not() -> None:

@@ -11,10 +11,10 @@ from datetime import date
 from typing import NamedTuple
 
 from chassis.tables.cells import compact
+from chassis.tables.encoding import decode
 from chassis.tables.errors import InvalidFile, Unreadable
 from chassis.tables.heading import Layout
 from chassis.tables.reader import Line, read
-from chassis.tables.text_file import decode
 from chassis.tables.values import parse_day
 from chassis.working_calendar import Year, is_weekend
 from services.registry.places.calendar.notice_text import UnreadableYearError, is_notice, parse_notice_text

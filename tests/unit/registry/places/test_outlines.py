@@ -113,6 +113,12 @@ VARIANTS = {
     "without .prj": lambda: zipped(shapes()),
     "without .shx": lambda: zipped({name: each for name, each in shapes().items() if name != "a.shx"}),
     "UTF-8": lambda: zipped(shapes(encoding="utf-8") | {"a.cpg": b"UTF-8"}),
+    "UTF-8 cut within a character": lambda: zipped(
+        {
+            name: each.replace(b"OBJECTID\0\0", "网格编号".encode()[:10])
+            for name, each in shapes(encoding="utf-8").items()
+        }
+    ),
     "a wrong .cpg": lambda: zipped(shapes() | {"a.cpg": b"UTF-8"}),
     "from a Mac": lambda: zipped(
         {f"成果/{name.upper()}": each for name, each in shapes(epsg=ZONE_35).items()}

@@ -6,6 +6,7 @@ import zlib
 from collections.abc import Collection, Iterator, Mapping
 from pathlib import PurePosixPath
 
+from chassis.tables.encoding import detect_encoding
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.formats import SHAPEFILE, ZIP, is_geojson, is_kml
 from services.registry.places.outlines.reading.geojson import read_geojson
@@ -90,8 +91,5 @@ def _decode_path(entry: zipfile.ZipInfo) -> PurePosixPath:
     name = entry.orig_filename
     if not entry.flag_bits & _NAMED_IN_UTF8:
         written = name.encode("cp437")
-        try:
-            name = written.decode("utf-8")
-        except UnicodeDecodeError:
-            name = written.decode("gb18030", errors="replace")
+        name = written.decode(detect_encoding(written) or "cp437")
     return PurePosixPath(name.replace("\\", "/").lower())

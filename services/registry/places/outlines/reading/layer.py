@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from chassis.tables.cells import compact
+from chassis.tables.encoding import decode
 from chassis.tables.errors import InvalidFile
-from chassis.tables.text_file import decode
 from services.registry.places.organisation.errors import ReferenceDataError, UnreadableTableError
 
 MAX_FEATURES = 5_000

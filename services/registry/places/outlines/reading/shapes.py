@@ -2,9 +2,11 @@
 
 import io
 import re
+from statistics import mode
 
 import shapefile
 
+from chassis.tables.encoding import detect_encoding
 from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.outlines.reading.layer import (
     Feature,
@@ -15,7 +17,9 @@ from services.registry.places.outlines.reading.layer import (
 )
 
 _AREAS = (shapefile.POLYGON, shapefile.POLYGONM, shapefile.POLYGONZ)
-_CHINESE, _LOST = re.compile("[\u4e00-\u9fff]"), "\ufffd"
+# A text may be cut within a character at the end of its field. Its first six bytes are whole characters.
+_BEGINNING = re.compile(rb"(?<![\x80-\xff])[\x80-\xff]{4,6}")
+_TEXTS_SAMPLED = 25
 
 
 def read_shapefile(name: str, *, shp: bytes, shx: bytes | None, dbf: bytes, prj: bytes) -> Layer:
@@ -42,13 +46,8 @@ def _read_records(dbf: bytes) -> list[dict[str, str] | None]:
 
     The encoding is detected from the text, because the `.cpg` file is often missing or wrong.
     """
-    records = _decode(dbf, "utf-8")
-    text = str(records)
-    # Names of attributes are cut at ten bytes, even within a character.
-    return records if len(_CHINESE.findall(text)) > text.count(_LOST) else _decode(dbf, "gb18030")
-
-
-def _decode(dbf: bytes, encoding: str) -> list[dict[str, str] | None]:
+    detected = filter(None, map(detect_encoding, _BEGINNING.findall(dbf)[:_TEXTS_SAMPLED]))
+    encoding = mode([*detected, "gb18030"])
     reader = shapefile.Reader(dbf=io.BytesIO(dbf), encoding=encoding, encodingErrors="replace")
     check_count(len(reader))
     records = (reader.record(each) for each in range(len(reader)))
