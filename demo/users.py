@@ -1,37 +1,17 @@
 """The HTTP users of the demo, who sign in and upload each picture once."""
 
 import threading
-from collections import defaultdict
 from collections.abc import Callable, Mapping
 from contextlib import closing
 from typing import Any
+
+from cachetools import cached
 
 from demo.http_client import Client
 from demo.pictures import SIZE, get_file_name, render_picture
 from services.registry.demo import PASSWORD
 
 API = "/api/v1"
-
-
-class OnceCache:
-    """Computes a value once for each key, also when several threads ask for it at the same time."""
-
-    def __init__(self, make: Callable[[str], str]) -> None:
-        self._make = make
-        self._planned: dict[str, str] = {}
-        self._locks: dict[str, threading.Lock] = defaultdict(threading.Lock)
-        self._guard = threading.Lock()
-
-    def get(self, name: str) -> str:
-        """Return the value, computing it on the first call."""
-        if name in self._planned:
-            return self._planned[name]
-        with self._guard:
-            lock = self._locks[name]
-        with lock:
-            if name not in self._planned:
-                self._planned[name] = self._make(name)
-            return self._planned[name]
 
 
 class Users:
@@ -51,8 +31,8 @@ class Users:
         self._address = (host, port)
         self._retry_for_s = retry_for_s
         self._departments = departments
-        self._tokens = OnceCache(open_session or self._sign_in)
-        self._pictures = OnceCache(self._upload)
+        self._tokens = cached({}, condition=threading.Condition())(open_session or self._sign_in)
+        self._pictures = cached({}, condition=threading.Condition())(self._upload)
         self._threads = threading.local()
         self._opened: list[Client] = []
 
@@ -76,11 +56,11 @@ class Users:
 
     def token(self, who: str) -> str:
         """Return the token of a login or a department."""
-        return self._departments.get(who) or self._tokens.get(who)
+        return self._departments.get(who) or self._tokens(who)
 
     def upload_id(self, who: str, name: str) -> str:
         """Upload a picture for a user if necessary, and return its id."""
-        return self._pictures.get(f"{who} {name}")
+        return self._pictures(f"{who} {name}")
 
     def _sign_in(self, login: str) -> str:
         with closing(self.open_client()) as client:

@@ -40,9 +40,8 @@ from gateway.auth.sign_ins import SignIns, SqlSignIns
 from gateway.bulletin.templates import SqlTemplates, Templates
 from gateway.caches.cached import Cached
 from gateway.caches.crowded import CrowdCache
-from gateway.caches.finished import PageCache
 from gateway.caches.places import Places
-from gateway.caches.shared import SharedResult
+from gateway.caches.shared import PAGE_AGE_S, SharedResults
 from gateway.category_names import index_earlier_meanings
 from gateway.clock import SystemClock
 from gateway.erasure_signal import ErasureSignal, SqlErasureSignal
@@ -81,7 +80,6 @@ from gateway.web_client import WebClient
 
 _REFERENCE_TIMEOUT_S = 1.0
 _MAX_FORM_PARTS = 16
-# Pages ask for the overview 0.4 seconds after a change, which must be in it.
 _NEARBY_AGE_S = 5.0
 _OVERVIEW_AGE_S = 0.25
 _DISTRICT_S = 5.0
@@ -196,9 +194,9 @@ def install_services(
             names=names,
             district=Cached(partial(_query_registry, rpc, GetDistrict()), refresh_s=_DISTRICT_S),
             clock=clock,
-            overview=SharedResult(age_s=_OVERVIEW_AGE_S),
-            pages=PageCache(),
-            nearby=PageCache(age_s=_NEARBY_AGE_S),
+            overview=SharedResults(age_s=_OVERVIEW_AGE_S),
+            pages=SharedResults(age_s=PAGE_AGE_S),
+            nearby=SharedResults(age_s=_NEARBY_AGE_S),
             public_answers=CrowdCache(),
             filters=filters or SqlFilters(database),
             holds=holds or SqlHolds(database),

@@ -23,9 +23,8 @@ from gateway.auth.sign_ins import SignIns
 from gateway.bulletin.templates import Templates
 from gateway.caches.cached import Cached
 from gateway.caches.crowded import CrowdCache
-from gateway.caches.finished import PageCache
 from gateway.caches.places import Places
-from gateway.caches.shared import SharedResult
+from gateway.caches.shared import SharedResults
 from gateway.clock import SystemClock
 from gateway.erasure_signal import ErasureSignal
 from gateway.filters import Filters
@@ -99,10 +98,10 @@ class AppServices(msgspec.Struct, frozen=True, kw_only=True):
     names: Cached[Mapping[str, Name]]
     district: Cached[DistrictView]
     clock: SystemClock
-    overview: SharedResult[PreparedResponse]
-    pages: PageCache
+    overview: SharedResults[PreparedResponse]
+    pages: SharedResults[str]
     # The encoded public matters of each place.
-    nearby: PageCache
+    nearby: SharedResults[str]
     # Of the public queries that open pages repeat.
     public_answers: CrowdCache[object]
     filters: Filters

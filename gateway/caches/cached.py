@@ -4,6 +4,8 @@ import threading
 import time
 from collections.abc import Callable
 
+from cachetools import TLRUCache, cached
+
 REFRESH_S = 60.0
 RETRY_S = 5.0
 
@@ -21,22 +23,18 @@ class Cached[T]:
         refresh_s: float = REFRESH_S,
         monotonic: Callable[[], float] = time.monotonic,
     ) -> None:
-        self._read = read
-        self._refresh_s = refresh_s
-        self._monotonic = monotonic
+        answers = TLRUCache[object, T | None](
+            1, lambda _, answer, now: now + (RETRY_S if answer is None else refresh_s), monotonic
+        )
+        self._read = cached(answers, condition=threading.Condition())(read)
         self._value: T | None = None
-        self._until = 0.0
-        self._lock = threading.Lock()
 
     def get(self) -> T | None:
         """Return the last value, None if there is none yet."""
-        with self._lock:
-            if self._until < self._monotonic():
-                read = self._read()
-                self._value = self._value if read is None else read
-                self._until = self._monotonic() + (RETRY_S if read is None else self._refresh_s)
-            return self._value
+        if (answer := self._read()) is not None:
+            self._value = answer
+        return self._value
 
     def expire(self) -> None:
         """Invalidate the value, so that the next `get` reloads it."""
-        self._until = 0.0
+        self._read.cache_clear()

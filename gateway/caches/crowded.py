@@ -2,8 +2,9 @@
 
 import threading
 import time
-from collections import OrderedDict
 from collections.abc import Callable, Hashable
+
+from cachetools import TTLCache
 
 from gateway.turns import Turns
 
@@ -19,19 +20,15 @@ class CrowdCache[T]:
     def __init__(self, *, monotonic: Callable[[], float] = time.monotonic) -> None:
         self._monotonic = monotonic
         self._turns = Turns(at_once=FRESH_AT_ONCE, per_s=FRESH_PER_S, now=monotonic())
-        self._answers: OrderedDict[Hashable, tuple[float, T]] = OrderedDict()
+        self._answers = TTLCache[Hashable, T](_MAX_ANSWERS, AGE_S, monotonic)
         self._lock = threading.Lock()
 
     def get(self, key: Hashable, make: Callable[[], T]) -> T:
         """Return an answer for `key`. Raises: any error of `make`."""
         with self._lock:
-            now, kept = self._monotonic(), self._answers.get(key)
-            if not self._turns.take(now=now) and kept is not None and now < kept[0] + AGE_S:
-                return kept[1]
+            if not self._turns.take(now=self._monotonic()) and (kept := self._answers.get(key)) is not None:
+                return kept
         made = make()
         with self._lock:
-            self._answers[key] = (now, made)
-            self._answers.move_to_end(key)
-            if len(self._answers) > _MAX_ANSWERS:
-                self._answers.popitem(last=False)
+            self._answers[key] = made
         return made

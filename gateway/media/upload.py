@@ -1,7 +1,6 @@
 """Uploads. Each is stored once for its idempotency key, and what is served of it never changes."""
 
 import threading
-from collections import OrderedDict
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from datetime import UTC, datetime, timedelta
@@ -10,6 +9,7 @@ from typing import Protocol
 from uuid import UUID
 
 import msgspec
+from cachetools import LRUCache
 
 from chassis.refusal import KeyReused
 from contracts.retention import get_period
@@ -107,7 +107,7 @@ class Uploads:
         self._storage = storage
         self._inspector = inspector
         self._renderer = renderer
-        self._cache: OrderedDict[UUID, Upload] = OrderedDict()
+        self._cache = LRUCache[UUID, Upload](_CACHE_SIZE)
         self._lock = threading.Lock()
 
     def store(
@@ -279,5 +279,3 @@ class Uploads:
     def _add_to_cache(self, read: dict[UUID, Upload]) -> None:
         with self._lock:
             self._cache.update(read)
-            while len(self._cache) > _CACHE_SIZE:
-                self._cache.popitem(last=False)

@@ -18,7 +18,7 @@ from contracts.registry.views.district import Imprint
 from contracts.terms import TERMS
 from contracts.vocabulary import Name
 from gateway.app_services import app_services
-from gateway.caches.finished import AGE_S
+from gateway.caches.shared import PAGE_AGE_S
 from gateway.http.errors import wants_chinese
 from gateway.http.responses import PREFIX
 from gateway.site.words import TEXTS, Words
@@ -73,7 +73,7 @@ def as_page(html: str, words: Words, *, status: int = HTTPStatus.OK) -> Response
     response = Response(html, status=status, content_type="text/html; charset=utf-8")
     response.headers["Content-Security-Policy"] = _POLICY
     response.headers["Content-Language"] = "zh-CN" if words.is_chinese else "en"
-    response.headers["Cache-Control"] = f"public, max-age={AGE_S:.0f}"
+    response.headers["Cache-Control"] = f"public, max-age={PAGE_AGE_S:.0f}"
     response.vary.add("Accept-Language")
     return response
 

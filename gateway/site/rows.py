@@ -10,7 +10,7 @@ from flask import Response, request
 from chassis import spreadsheet
 from contracts.intake.queries import GetFigures, ListFigureRows
 from gateway.app_services import app_services, send_query
-from gateway.caches.finished import AGE_S
+from gateway.caches.shared import PAGE_AGE_S
 from gateway.site import pages
 from gateway.site.figures import parse_month_period
 
@@ -24,10 +24,10 @@ _MARK = "\ufeff"
 def serve_figure_rows() -> Response:
     """Return a row for each case of the last half-year, or of `?month=`."""
     since, until = parse_month_period(request.args.get("month", ""))
-    text = app_services().pages.get((f"{PATH}?{since}", ""), partial(_write_csv, since, until))
+    text = app_services().pages.get((PATH, since), partial(_write_csv, since, until))
     response = Response(text, content_type="text/csv; charset=utf-8; header=present")
     response.headers["Content-Disposition"] = 'attachment; filename="figure-rows.csv"'
-    response.headers["Cache-Control"] = f"public, max-age={AGE_S:.0f}"
+    response.headers["Cache-Control"] = f"public, max-age={PAGE_AGE_S:.0f}"
     return response
 
 

@@ -59,4 +59,4 @@ def overview(query: dict[str, Any]) -> Response:
     asked = GetOverview(**query)
     if asked != GetOverview() or not DISTRICT.allows(principal().roles):
         return answer(send_query(asked))
-    return app_services().overview.get(lambda: PreparedResponse.of(send_query(asked))).answer()
+    return app_services().overview.get("district", lambda: PreparedResponse.of(send_query(asked))).answer()

@@ -53,7 +53,7 @@ def public_matters(query: dict[str, Any]) -> Response:
     All readers share one answer for five seconds. The answer contains no text that anybody has written.
     """
     place = query.get("place") or ""
-    body = app_services().nearby.get((place, ""), partial(_encode_matters, place))
+    body = app_services().nearby.get(place, partial(_encode_matters, place))
     return build_cacheable_response(msgspec.Raw(body))
 
 
