@@ -8,7 +8,7 @@ import pytest
 from ops.cell import REPOSITORY
 
 SCRIPT = REPOSITORY / "qiaotou"
-TOOLS = ("bash", "env", "dirname", "readlink", "mkdir", "flock", "rm", "cat", "sha256sum", "tail", "sed")
+TOOLS = ("bash", "env", "dirname", "readlink", "mkdir", "flock", "rm", "cat", "sha256sum", "tail")
 
 
 @pytest.fixture
@@ -94,37 +94,13 @@ def test_an_environment_of_an_old_python_is_replaced_but_keeps_a_running_cells_l
     assert (venv / "lib" / "python3.11").is_dir()
 
 
-@pytest.mark.parametrize(("pip_exits", "expected"), [(0, ["bare", "pip"]), (1, ["bare", "pip", "ensurepip"])])
-def test_ensurepip_is_used_only_where_the_pythons_own_pip_fails(machine, pip_exits, expected):
-    log = machine / "steps"
-    answers = (
-        f"*interpreter.py) echo plain;; *--without-pip*) echo bare >>{log};; "
-        f'"-m venv"*) echo ensurepip >>{log};; *--require-hashes*) echo pip >>{log}; exit {pip_exits};;'
-    )
-    _program(machine, "python3", f'case "$*" in {answers} esac')
-    _failing(machine)
-    assert log.read_text().split() == expected
-
-
-@pytest.mark.parametrize(
-    ("settings", "uv_exits", "expected"),
-    [
-        ("global.extra-index-url='https://more.example'", 0, ["uv"] * 2),
-        ("global.index-url='https://mirror.example'", 0, ["uv https://mirror.example"] * 2),
-        (":env:.no-index='1'", 0, ["pip"] * 2),
-        ("", 1, ["uv", "pip"] * 2),
-    ],
-)
-def test_packages_come_from_where_pip_is_told_to_get_them(machine, settings, uv_exits, expected):
-    clone, log = machine / "clone", machine / "installers"
-    for name in ("requirements/runtime.txt", "clients/department/pyproject.toml", ".venv/bin/uv"):
+def test_what_pip_said_is_shown_if_it_cannot_install(machine):
+    clone = machine / "clone"
+    for name in ("requirements/runtime.txt", "clients/department/pyproject.toml", ".venv/bin/python"):
         (clone / name).parent.mkdir(parents=True)
         (clone / name).touch()
-    _program(clone / ".venv", "uv", f"echo uv $UV_DEFAULT_INDEX >>{log}; exit {uv_exits}")
-    answers = f'*"config list") echo "{settings}";; *" install "*) echo pip >>{log};; *launcher*) exit 1;;'
-    _program(clone / ".venv", "python", f'case "$*" in {answers} esac')
-    assert "Installed" in _failing(machine)
-    assert log.read_text().splitlines() == expected
+    _program(clone / ".venv", "python", 'case "$*" in *" install "*) echo no mirror; exit 1;; esac')
+    assert "no mirror" in _failing(machine)
 
 
 @pytest.mark.parametrize("system", ["darwin24", "msys"])
