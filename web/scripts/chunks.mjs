@@ -107,7 +107,7 @@ const GROUPS = {
   dangers: ['danger/PendingDangers.vue'],
   deadlines: ['case/queue/CaseHold.vue', 'case/queue/due.ts', 'case/way/words.ts'],
   caseParts: ['case/incident/state.ts', 'case/names.ts', 'case/pictures.ts', 'case/words.ts'],
-  desks: ['desk/Frame.vue', 'desk/Panes.vue', 'desk/Rows.vue', 'desk/cases/address.ts'],
+  desks: ['desk/Frame.vue', 'desk/Panes.vue', 'desk/Rows.vue', 'desk/cases/address.ts', 'desk/workbook.ts'],
   queues: ['desk/queue/Queue.vue', 'desk/queue/queue.ts'],
 }
 
