@@ -20,7 +20,7 @@ const ticked = computed({
 </script>
 
 <template>
-  <ErrorMessage :error="error" />
+  <ErrorMessage :error="error?.message" />
   <div class="wrap">
     <button type="button" class="button plain" @click="chosen = undefined">{{ t.allColumns }}</button>
     <button type="button" class="button plain" @click="chosen = []">{{ t.noColumns }}</button>
