@@ -25,7 +25,7 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     `trial` is set in a trial copy, which sends nothing and says so on every page.
     `metrics_dir` is a local folder for the workers' metrics, by default `media_dir`. `hosts_file` lists the
     hosts of a cell that has several.
-    Graphs come from `prometheus_url` if the operator has set it, otherwise from `own_prometheus`.
+    Graphs and alerts come from `prometheus_url` if the operator has set it, otherwise from `own_prometheus`.
     `media_days` is how long the media of archived cases are kept; 0 keeps them permanently.
     For `oidc_…` see `gateway.identity.settings`, for `desk_…` `gateway.auth.desk_rules`, and for `speech_…`
     `gateway.speech.settings`.
@@ -50,6 +50,8 @@ class GatewaySettings(Settings, frozen=True, kw_only=True):
     live_socket: str = ""
     public_url: str = ""
     observed: str = ""
+    # `off` where the operator does without it.
+    prometheus: str = ""
     prometheus_url: str = ""
     own_prometheus: str = ""
     backup_record: str = ""

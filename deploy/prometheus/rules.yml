@@ -31,9 +31,9 @@ groups:
           description: "It has no memory, disk or file descriptors left. Commands answer 504 until it has. ./qiaotou status"
           runbook_url: docs/runbook/broker-alarm.md
 
-      # The sum over all quorum queues, of which each running one has at least 1.
+      # The sum over all quorum queues, of which each running one has at least 1. A new broker has not counted yet.
       - alert: BrokerQueuesStopped
-        expr: rabbitmq_raft_term_total == 0
+        expr: rabbitmq_raft_term_total == 0 unless on () rabbitmq_erlang_uptime_seconds < 30
         for: 30s
         labels: { severity: page }
         annotations:
@@ -161,7 +161,7 @@ groups:
       - alert: RequestsFail
         expr: |
           sum(rate(qiaotou_http_requests_total{status=~"5.."}[5m]))
-            > 0.05 * sum(rate(qiaotou_http_requests_total[5m]))
+            / sum(rate(qiaotou_http_requests_total[5m])) > 0.05
         for: 5m
         labels: { severity: page }
         annotations:
@@ -187,3 +187,11 @@ groups:
           summary: "{{ $labels.channel }} accepts no messages / 消息发不出去"
           description: "The page of operators and ./qiaotou doctor show the vendor's reason."
           runbook_url: docs/runbook/deliveries-fail.md
+
+      - alert: HolidaysMissing
+        expr: max by (process) (qiaotou_calendar_unpublished_years) > 0
+        labels: { severity: ticket }
+        annotations:
+          summary: "A year has no published calendar / 还没有录入放假安排"
+          description: "Time limits are counted with provisional holidays until it is loaded."
+          runbook_url: docs/runbook/holidays-missing.md

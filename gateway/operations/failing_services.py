@@ -6,8 +6,7 @@ from prometheus_client.core import GaugeMetricFamily, Metric
 from prometheus_client.registry import Collector
 
 from contracts.topology import RPC_SERVICES
-from gateway.operations.samples import Sample
-from gateway.operations.scraping import Scrape
+from gateway.operations.probes import Probe
 
 FAILING = "qiaotou_service_failing"
 
@@ -16,19 +15,17 @@ class FailingServices(Collector):
     """The services of which a process is down, or cannot reach its database or the broker."""
 
     def __init__(self) -> None:
-        self._samples: list[Sample] = []
+        self._failing: set[str] = set()
 
-    def note(self, scrapes: Sequence[Scrape]) -> list[Sample]:
-        """Record the state of the processes, and return a sample for each service."""
-        unwell = (each for each in scrapes if not (each.up and all(each.health.values())))
-        failing = {each.process.partition("-")[0] for each in unwell}
-        self._samples = [Sample(FAILING, {"service": each}, each in failing) for each in RPC_SERVICES]
-        return self._samples
+    def note(self, probes: Sequence[Probe]) -> None:
+        """Record the state of the processes."""
+        unwell = (each for each in probes if not (each.up and all(each.health.values())))
+        self._failing = {each.process.partition("-")[0] for each in unwell}
 
     def collect(self) -> Iterator[Metric]:
-        """Yield the last samples as a Prometheus gauge."""
+        """Yield the last state as a Prometheus gauge."""
         about = "1 while a process of the service is down, or cannot reach its database or the broker"
         gauge = GaugeMetricFamily(FAILING, about, labels=["service"])
-        for each in self._samples:
-            gauge.add_metric([each.labels["service"]], each.value)
+        for each in RPC_SERVICES:
+            gauge.add_metric([each], each in self._failing)
         yield gauge

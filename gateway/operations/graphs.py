@@ -1,7 +1,6 @@
 """Runs the panels of `deploy/panels.py` against Prometheus, for the operations page."""
 
 import math
-import os
 import time
 from collections.abc import Mapping
 from datetime import UTC, datetime
@@ -14,6 +13,7 @@ import structlog
 
 from contracts.vocabulary import Name
 from deploy.panels import DISK_DAYS_LEFT, PANELS, WINDOW, GraphPanel, GraphUnit
+from gateway.operations.prometheus import fetch
 from gateway.operations.words import list_part_names
 from gateway.settings import GatewaySettings
 
@@ -110,33 +110,18 @@ class _Matrix(msgspec.Struct):
     result: list[_Series]
 
 
-class _Answer(msgspec.Struct):
-    data: _Matrix
-
-
 class _Prometheus:
     """Range queries that share one deadline."""
 
-    def __init__(self, session: requests.Session, url: str) -> None:
-        self._session = session
-        self._url = f"{url.rstrip('/')}/api/v1/query_range"
+    def __init__(self, url: str) -> None:
+        self._url = url
         self._deadline = time.monotonic() + _TIMEOUT_S
 
     def query(self, expression: str, times: range) -> list[_Series]:
         """Evaluate an expression at these times. Raises: RequestException, MsgspecError."""
-        answer = self._session.get(
-            self._url,
-            params={
-                "query": expression,
-                "start": str(times[0]),
-                "end": str(times[-1]),
-                "step": str(times.step),
-            },
-            timeout=max(0.001, self._deadline - time.monotonic()),
-            verify=os.environ.get("SSL_CERT_FILE") or True,
-        )
-        answer.raise_for_status()
-        return msgspec.json.decode(answer.content, type=_Answer).data.result
+        params = {"query": expression, "start": str(times[0]), "end": str(times[-1]), "step": str(times.step)}
+        timeout_s = max(0.001, self._deadline - time.monotonic())
+        return fetch(self._url, "query_range", _Matrix, params, timeout_s=timeout_s).result
 
 
 def read_graphs(settings: GatewaySettings, query: GraphsQuery, *, names: Mapping[str, Name]) -> Graphs:
@@ -144,8 +129,7 @@ def read_graphs(settings: GatewaySettings, query: GraphsQuery, *, names: Mapping
     url = settings.prometheus_url or settings.own_prometheus
     state = GraphsState.UNREACHABLE if settings.prometheus_url else GraphsState.NOT_RUNNING
     try:
-        with requests.Session() as session:
-            return _read_all(_Prometheus(session, url), query, names)
+        return _read_all(_Prometheus(url), query, names)
     except (requests.ReadTimeout, requests.HTTPError, msgspec.MsgspecError) as error:
         # The error's text has the URL, which may hold a password.
         log.warning("operations.graphs_failed", error=type(error).__name__)

@@ -8,6 +8,7 @@ from gateway.operations.answers import Operations, Urgency
 
 # An alert, and the code of the process or department that it is about.
 Key = tuple[str, str]
+PROMETHEUS_DOWN = "PrometheusDown"
 
 # What begins together is told together.
 GATHERING = timedelta(seconds=30)
@@ -49,6 +50,10 @@ class Notices:
         new = [key for key in fires if key not in self.told]
         self._begun = {key: self._begun.get(key, state.at) for key in new}
         gone = sorted(self.told.difference(holding))
+        if (PROMETHEUS_DOWN, "") in holding:
+            # Nobody knows whether its alerts are over.
+            watched = {each.alert for each in state.alerts}
+            gone = [key for key in gone if key[0] in watched]
         self._gone = {key: self._gone.get(key, state.at) for key in gone}
         is_time = any(state.at - since >= GATHERING for since in self._begun.values())
         is_over = any(state.at - since >= CALM for since in self._gone.values())

@@ -1,8 +1,8 @@
-"""Derives the status of processes, queues and disks from scraped metrics."""
+"""Derives the status of processes, queues and disks from health checks and metrics."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from msgspec.structs import replace
 
@@ -16,11 +16,27 @@ from contracts.naming import (
 )
 from contracts.topology import RPC_SERVICES
 from gateway.operations.answers import DepartmentQueue, Disk, ProcessView, ServiceQueues
+from gateway.operations.probes import BROKER, Probe
 from gateway.operations.samples import Sample
-from gateway.operations.scraping import BROKER_DISK, CONSUMERS, MESSAGES, Scrape
 
 DATABASE = "database"
-HEALTH, UNREAD, FREE = "qiaotou_health", "qiaotou_department_unread_messages", "qiaotou_disk_free_bytes"
+UP, UNREAD, FREE = "up", "qiaotou_department_unread_messages", "qiaotou_disk_free_bytes"
+MESSAGES, CONSUMERS = "rabbitmq_detailed_queue_messages", "rabbitmq_detailed_queue_consumers"
+BROKER_ALARMS = {
+    "rabbitmq_alarms_memory_used_watermark": "memory alarm",
+    "rabbitmq_alarms_free_disk_space_watermark": "disk alarm",
+    "rabbitmq_alarms_file_descriptor_limit": "no file descriptors left",
+}
+_BROKER_DISK, _BROKER_VERSION = "rabbitmq_disk_space_available_bytes", "rabbitmq_build_info"
+_BROKER_UPTIME, _BROKER_TERMS = "rabbitmq_erlang_uptime_seconds", "rabbitmq_raft_term_total"
+_UNSENT, _OLDEST = "qiaotou_outbox_unsent_messages", "qiaotou_outbox_oldest_seconds"
+_WAITING, _PARKED = "qiaotou_inbox_waiting_events", "qiaotou_inbox_parked_messages"
+# What Prometheus is asked for.
+METRICS = (
+    *(UP, MESSAGES, CONSUMERS, _UNSENT, _OLDEST, _WAITING, _PARKED),
+    *(_BROKER_DISK, _BROKER_VERSION, _BROKER_UPTIME, _BROKER_TERMS, *BROKER_ALARMS),
+)
+_COUNTED_AFTER_S = 30
 POSTGRES, MEDIA = "postgres", "media"
 _DISPATCH = "dispatch"
 _DEPARTMENT = name_department_queue("")
@@ -64,9 +80,34 @@ class Queues:
         ]
 
 
-def describe_processes(scrapes: Sequence[Scrape]) -> tuple[ProcessView, ...]:
+def have_queues_stopped(values: Mapping[str, float]) -> bool:
+    """Return whether the broker's metrics say that none of its quorum queues runs."""
+    # Each running queue adds at least 1. A broker that has just started reports 0 until it has counted.
+    return values.get(_BROKER_TERMS) == 0 and values.get(_BROKER_UPTIME, 0) >= _COUNTED_AFTER_S
+
+
+def describe_broker(probes: Sequence[Probe], samples: Sequence[Sample], now: datetime) -> Probe:
+    """Return the broker's health. It is up if a process is connected to it, or Prometheus has reached it."""
+    own = [each for each in samples if each.labels.get("process") == BROKER]
+    values = {each.name: each.value for each in own}
+    connected = [each.health["broker"] for each in probes if "broker" in each.health]
+    versions = (each.labels["rabbitmq_version"] for each in own if each.name == _BROKER_VERSION)
+    uptime = values.get(_BROKER_UPTIME)
+    return Probe(
+        process=BROKER,
+        up=any(connected) or bool(values.get(UP, not connected)),
+        health={
+            "messages": not any(map(values.get, BROKER_ALARMS)),
+            "queues": not have_queues_stopped(values),
+        },
+        version=next(versions, None),
+        since=None if uptime is None else now - timedelta(seconds=uptime),
+    )
+
+
+def describe_processes(probes: Sequence[Probe]) -> tuple[ProcessView, ...]:
     """Return the status of each process, and of the database as the processes report it."""
-    seen = [each.health[DATABASE] for each in scrapes if DATABASE in each.health]
+    seen = [each.health[DATABASE] for each in probes if DATABASE in each.health]
     ours = [
         ProcessView(
             code=each.process,
@@ -75,7 +116,7 @@ def describe_processes(scrapes: Sequence[Scrape]) -> tuple[ProcessView, ...]:
             version=each.version,
             failing=tuple(name for name, well in each.health.items() if not well),
         )
-        for each in scrapes
+        for each in probes
     ]
     return (*ours, ProcessView(code=POSTGRES, up=any(seen), since=None, version=None, failing=()))
 
@@ -95,10 +136,10 @@ def describe_services(samples: Sequence[Sample], queues: Queues) -> tuple[Servic
             code=service,
             messages=queues.total([*names, *replies], MESSAGES),
             consumers=queues.total(names, CONSUMERS),
-            unsent=read_gauge("qiaotou_outbox_unsent_messages", "database", service),
-            unsent_for_s=read_gauge("qiaotou_outbox_oldest_seconds", "database", service),
-            waiting=read_gauge("qiaotou_inbox_waiting_events", "service", service),
-            parked=read_gauge("qiaotou_inbox_parked_messages", "service", service),
+            unsent=read_gauge(_UNSENT, "database", service),
+            unsent_for_s=read_gauge(_OLDEST, "database", service),
+            waiting=read_gauge(_WAITING, "service", service),
+            parked=read_gauge(_PARKED, "service", service),
         )
 
     return tuple(map(of, RPC_SERVICES))
@@ -112,26 +153,25 @@ def describe_disks(samples: Iterable[Sample]) -> tuple[Disk, ...]:
 
 
 def build_own_samples(
-    scrapes: Iterable[Scrape], samples: Iterable[Sample], free_bytes: Callable[[], int]
+    probes: Iterable[Probe], samples: Iterable[Sample], free_bytes: Callable[[], int]
 ) -> list[Sample]:
-    """Return the samples that Prometheus would add itself, and those for `checks.yml`."""
+    """Return the samples of disks and processes for `checks.yml`."""
     found = [Sample(FREE, {"process": MEDIA}, free_bytes())]
-    found += [Sample(FREE, each.labels, each.value) for each in samples if each.name == BROKER_DISK]
-    for each in scrapes:
-        found.append(Sample("up", {"process": each.process}, each.up))
+    found += [Sample(FREE, each.labels, each.value) for each in samples if each.name == _BROKER_DISK]
+    for each in probes:
+        found.append(Sample(UP, {"process": each.process}, each.up))
         found += [
-            Sample(HEALTH, {"process": each.process, "check": name}, well)
-            for name, well in each.health.items()
+            Sample(f"health_{name}", {"process": each.process}, well) for name, well in each.health.items()
         ]
     return found
 
 
 def build_unread_samples(departments: Iterable[DepartmentQueue]) -> list[Sample]:
-    """Return the queue length of each department whose software is not connected."""
+    """Return the queue length of each department whose software has stopped."""
     return [
         Sample(UNREAD, {"queue": name_department_queue(each.code)}, each.messages)
         for each in departments
-        if not each.consumers
+        if not (each.consumers or each.without_software)
     ]
 
 

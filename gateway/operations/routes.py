@@ -19,7 +19,7 @@ from gateway.http.headers import command_id
 from gateway.http.responses import answer
 from gateway.operations.answers import Operations, ParkedView, ParkedViews
 from gateway.operations.graphs import Graphs, GraphsQuery, read_graphs
-from gateway.operations.scraping import parse_targets
+from gateway.operations.probes import parse_targets
 from gateway.operations.traces import CaseMessages, Tracer
 from gateway.operations.watch import fetch_state
 from gateway.operations.words import explain_reason
@@ -40,8 +40,8 @@ _EVERYWHERE = "0.0.0.0"  # noqa: S104 - an address that is compared
 def operations() -> Response:
     """Return the system's current problems with advice, and the state of each of its parts.
 
-    The data is a few seconds old. It is unavailable while the database is down, because sessions cannot be
-    checked.
+    The data is at most half a minute old. It is unavailable while the database is down, because sessions
+    cannot be checked.
     """
     found = _fetch_cell_state(app_services().settings)
     names = {**(app_services().names.get() or {}), **found.names}

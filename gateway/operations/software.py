@@ -74,19 +74,15 @@ class DepartmentSoftware(Collector):
         back = {code for code, at in self._connected_at.items() if at > broker_since}
         return {each.code for each in departments} - back
 
-    def samples(self) -> list[Sample]:
-        """Return a sample for the queue of each department whose software has never connected."""
-        return [Sample(WITHOUT_SOFTWARE, {"queue": name_department_queue(code)}, 1) for code in self._without]
-
     def collect(self) -> Iterator[Metric]:
-        """Yield the values of `samples` as a Prometheus gauge."""
+        """Yield the gauge by which Prometheus leaves out the departments without software."""
         gauge = GaugeMetricFamily(
             WITHOUT_SOFTWARE,
             "1 for the queue of a department whose software has never connected",
             labels=["queue"],
         )
-        for each in self.samples():
-            gauge.add_metric([each.labels["queue"]], each.value)
+        for code in self._without:
+            gauge.add_metric([name_department_queue(code)], 1)
         yield gauge
 
 

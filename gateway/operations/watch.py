@@ -22,7 +22,7 @@ log = structlog.get_logger()
 
 # Where the master serves the state to its workers, and a new one to `status` and `doctor`.
 STATE, FRESH_STATE = "/operations", "/operations/now"
-# As often as Prometheus, and more often while somebody has the page open.
+# As often as Prometheus scrapes, and more often while somebody has the page open.
 _EVERY_S, _WATCHED_EVERY_S, _WATCHED_FOR_S = 15.0, 2.0, 30.0
 
 

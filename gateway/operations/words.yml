@@ -13,6 +13,28 @@ ProcessDown:
     zh: "退出的程序几秒后自动重启；卡住的程序约一分钟后自动重启，消息总线除外。三分钟后仍无响应时，请在服务器上查看它的日志，按处置手册重启它。"
     en: "One that has exited is restarted within seconds, and one that hangs after about a minute, except for the message bus. If it stays away for three minutes, read its log on the server and restart it as the runbook says."
 
+PrometheusDown:
+  subject:
+    zh: "监控程序 Prometheus"
+    en: "Prometheus"
+  title:
+    zh: "监控程序没有运行，消息和部门方面的故障不会告警"
+    en: "Prometheus is not running, so faults of messages and departments raise no alert"
+  advice:
+    zh: "办案不受影响。请在服务器上运行 ./qiaotou up --prometheus；用容器部署的，运行 docker compose up -d prometheus；用自己的 Prometheus 的，请检查它和 QIAOTOU_PROMETHEUS_URL。"
+    en: "Cases are not affected. Run ./qiaotou up --prometheus on the server, or with containers docker compose up -d prometheus. If you use your own, check it and QIAOTOU_PROMETHEUS_URL."
+
+PrometheusIncomplete:
+  subject:
+    zh: "Prometheus 的配置"
+    en: "Configuration of Prometheus"
+  title:
+    zh: "监控程序漏掉了部分程序或告警规则"
+    en: "Prometheus lacks some processes or alert rules"
+  advice:
+    zh: "有些故障因此不会告警。请按处置手册更新它的配置，再重启它。"
+    en: "Some faults therefore raise no alert. Renew its configuration and restart it, as the runbook says."
+
 BrokerDisconnected:
   subject:
     zh: "与消息总线的连接"

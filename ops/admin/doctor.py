@@ -15,10 +15,7 @@ import msgspec
 from chassis.local_time import SHANGHAI
 from gateway.identity.provider import IdentityProvider
 from gateway.operations.answers import Operations, Urgency
-from gateway.operations.observer import OWN_RULES
-from gateway.operations.parts import FREE
-from gateway.operations.rules import read_rules
-from gateway.operations.samples import Sample
+from gateway.operations.rules import CHECKS, read_rules
 from gateway.operations.words import ALERTS
 from ops import interpreter
 from ops.admin.calendar import CellCalendar
@@ -158,8 +155,8 @@ def check_disk(cell: Cell) -> Finding:
 def _check_free_space(folders: Iterable[Path]) -> Finding:
     bytes_free, folder = min((shutil.disk_usage(each).free, each) for each in folders)
     text = f"{bytes_free / _GIB:.1f} GiB free at {folder}"
-    [rule] = (each for each in read_rules(OWN_RULES) if each.name == "DiskLow")
-    if rule.beyond([Sample(FREE, {}, bytes_free)], lambda *_: 0):
+    rule = read_rules(CHECKS)["DiskLow"]
+    if rule.is_crossed_by(bytes_free):
         advice = ALERTS[rule.name].advice
         return Finding(
             BAD, "disk", f"{text}. {advice.en}", f"{advice.zh}见 docs/runbook/{rule.page}.zh-CN.md。"

@@ -45,7 +45,7 @@ from ops.runtime.supervision import Supervisor
 @click.option(
     "--prometheus/--no-prometheus",
     default=None,
-    help="Start Prometheus, for the operators' graphs. It is started unless QIAOTOU_PROMETHEUS is off.",
+    help="Start Prometheus, for alerts and graphs. It is started unless QIAOTOU_PROMETHEUS is off.",
 )
 @click.option(
     "--mode",

@@ -30,12 +30,12 @@ def apply_prometheus_choice(cell: Cell, display: Display, *, wanted: bool | None
             Supervisor(cell).remove(prometheus.NAME)
         return
     try:
-        with display.stage("Starting Prometheus for the operators' graphs"):
+        with display.stage("Starting Prometheus for alerts and graphs"):
             _start(cell)
     except (OperatorError, OSError) as error:
         display.warning(
-            f"The cell works, but has no graphs. {error}\nThen run ./qiaotou up again. To do without graphs: "
-            "./qiaotou settings set QIAOTOU_PROMETHEUS=off"
+            f"The cell works, but has no graphs, and no alerts about messages and departments. {error}\n"
+            "Then run ./qiaotou up again. To do without them: ./qiaotou settings set QIAOTOU_PROMETHEUS=off"
         )
 
 

@@ -52,7 +52,6 @@ def _look(cell: Cell, changes: dict[str, str]) -> Operations:
     variables = build_monitoring_variables(cell, servers) | changes
     variables |= {"QIAOTOU_MODE": cell.mode, "QIAOTOU_TRIAL": str(int(cell.is_trial))}
     if variables["QIAOTOU_OBSERVED"]:
-        variables["QIAOTOU_AMQP_URI"] = servers.broker.url(GATEWAY)
         variables["QIAOTOU_DATABASE_URL"] = servers.databases.url(GATEWAY)
     observer = create_observer(GatewaySettings.from_env(variables))
     # The gateway's code logs to standard output, which may have to be JSON.

@@ -194,7 +194,6 @@ def _build_gateway_program(cell: Cell, servers: Servers, name: str, mode: str, w
         build_environment(cell, servers, name, mode=mode, wiring=wiring)
         | read_provider_variables(os.environ, mode=mode)
         | read_speech_variables(os.environ)
-        | prometheus.read_external_variables()
         # One gateway tells people of alerts, or they would be told several times.
         | (read_alert_variables(os.environ) if name == GATEWAY else {})
         | build_monitoring_variables(cell, servers)
@@ -204,7 +203,6 @@ def _build_gateway_program(cell: Cell, servers: Servers, name: str, mode: str, w
             "QIAOTOU_FILE_KEY": cell.secret("file links"),
             "QIAOTOU_PENDING_KEYS": _derive_pending_keys(cell),
             "QIAOTOU_LIVE_SOCKET": str(cell.live_socket),
-            "QIAOTOU_OWN_PROMETHEUS": prometheus.get_url(cell),
             "QIAOTOU_SAMPLES_JOURNAL": str(cell.samples_journal),
             "QIAOTOU_ALERTS_RECORD": str(cell.run / "alerts-told.json"),
         },
@@ -222,7 +220,9 @@ def build_monitoring_variables(cell: Cell, servers: Servers) -> dict[str, str]:
         "QIAOTOU_BACKUP_RECORD": str(cell.backup_record) if is_backed_up else "",
         "QIAOTOU_EXTERNAL_BACKUP": os.environ.get("QIAOTOU_EXTERNAL_BACKUP", ""),
         "QIAOTOU_HANGS_FOLDER": str(watchdog.get_hangs_folder(cell)),
-    }
+        "QIAOTOU_PROMETHEUS": os.environ.get("QIAOTOU_PROMETHEUS", ""),
+        "QIAOTOU_OWN_PROMETHEUS": prometheus.get_url(cell),
+    } | prometheus.read_external_variables()
 
 
 def _list_metrics_addresses(cell: Cell, servers: Servers) -> dict[str, str]:

@@ -9,9 +9,10 @@ from urllib.parse import urlsplit
 
 import msgspec
 import psycopg
+from prometheus_client.parser import text_string_to_metric_families
 
 from chassis.bus.nodes import split_node_urls
-from gateway.operations.scraping import BROKER, BROKER_ALARMS, Target, scrape
+from gateway.operations.parts import BROKER_ALARMS, have_queues_stopped
 from ops.cell import Cell
 from ops.failures import describe
 from ops.ports import LOOPBACK, is_listening
@@ -77,12 +78,16 @@ def fetch_version(cell: Cell, name: str) -> str:
 
 def _fetch_health_report(port: int) -> dict[str, Any] | None:
     try:
-        with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=_TIMEOUT_S)) as connection:
-            connection.request("GET", "/health")
-            answer: dict[str, Any] = json.loads(connection.getresponse().read())
+        answer: dict[str, Any] = json.loads(_fetch(port, "/health"))
     except OSError, http.client.HTTPException, ValueError:
         return None
     return answer
+
+
+def _fetch(port: int, path: str) -> str:
+    with closing(http.client.HTTPConnection(LOOPBACK, port, timeout=_TIMEOUT_S)) as connection:
+        connection.request("GET", path)
+        return connection.getresponse().read().decode()
 
 
 def check_alarms(port: int) -> tuple[bool, str]:
@@ -91,13 +96,14 @@ def check_alarms(port: int) -> tuple[bool, str]:
     A broker that hangs accepts connections and does not respond. One whose log has failed, for example on a
     full disk, responds to everything, but its quorum queues have stopped.
     """
-    found = scrape(Target(BROKER, LOOPBACK, port))
-    if not found.up:
+    try:
+        families = text_string_to_metric_families(_fetch(port, "/metrics"))
+        values = {each.name: each.value for family in families for each in family.samples}
+    except OSError, http.client.HTTPException, ValueError:
         return False, NO_ANSWER
-    if not found.health["queues"]:
+    if have_queues_stopped(values):
         return False, "its queues have stopped: restart it, see docs/runbook/broker-queues-stopped.md"
-    raised = {each.name for each in found.samples if each.value}
-    ringing = [name for metric, name in BROKER_ALARMS.items() if metric in raised]
+    ringing = [name for metric, name in BROKER_ALARMS.items() if values.get(metric)]
     return not ringing, f"takes no messages: {', '.join(ringing)}" if ringing else ""
 
 

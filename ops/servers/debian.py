@@ -36,9 +36,7 @@ _NO_RABBITMQ = (
     "and set AMQP_URI=amqp://guest:guest@127.0.0.1:5672/ before ./qiaotou up."
 )
 _NO_LIBMAGIC = "libmagic, which tells uploads apart, is not installed: sudo apt-get install libmagic1"
-_NO_PROMETHEUS = (
-    "Prometheus, which the operators' graphs need, is not installed: sudo apt-get install prometheus"
-)
+_NO_PROMETHEUS = "Prometheus, which alerts and graphs need, is not installed: sudo apt-get install prometheus"
 _NO_FAKETIME = (
     "faketime, by which a process's clock is wrong, is not installed: sudo apt-get install faketime"
 )

@@ -20,7 +20,7 @@ from ops.runtime.reconfiguration import build_programs
 from ops.runtime.startup import Startup
 from ops.runtime.status import fetch_version
 from ops.runtime.supervision import Supervisor
-from ops.servers import database_copies
+from ops.servers import database_copies, prometheus
 from ops.servers.servers import Servers
 from ops.upgrade import checkout
 
@@ -76,9 +76,14 @@ def upgrade(cell: Cell, display: Display) -> None:
         startup.wait_for_broker(servers)
         changed = supervisor.reconfigure(programs)
         running = {name for name, each in supervisor.processes().items() if each.pid}
+        if prometheus.NAME in running:
+            # It reads the alert rules when it starts.
+            supervisor.stop([prometheus.NAME])
+            running.remove(prometheus.NAME)
         for name in changed - running:
             supervisor.renew(name)
         startup.start_applications(servers)
+        supervisor.launch({prometheus.NAME} & supervisor.processes().keys())
     if later := changed & running:
         names = ", ".join(sorted(later))
         display.warning(f"{names}: new settings count from the next ./qiaotou down and up.")

@@ -7,6 +7,7 @@ import pytest
 import requests
 
 from deploy.prometheus import targets
+from gateway.operations.prometheus import fetch_report
 from gateway.operations.rules import read_rules
 from ops.cell import PROCESSES, Cell
 from ops.ports import is_listening
@@ -41,13 +42,21 @@ def test_prometheus_knows_every_process_and_every_alert(
     try:
         assert eventually(lambda: told("targets").get("activeTargets"))
         managers = eventually(lambda: told("alertmanagers").get("activeAlertmanagers"))
-        rules = [rule["name"] for group in told("rules")["groups"] for rule in group["rules"]]
+        # No process runs, so the alert is pending after the first scrape and the next evaluation.
+        report = eventually(
+            lambda: fetch_report(prometheus.get_url(cell), ["up"]),
+            lambda report: report is not None and bool(report.alerts["ProcessDown"]),
+        )
         found = {each["labels"]["process"] for each in told("targets")["activeTargets"]}
     finally:
         started.stop()
     assert found == {*PROCESSES, targets.BROKER}
     assert [each["url"] for each in managers] == ["http://127.0.0.1:1/api/v2/alerts"]
-    assert set(rules) == {rule.name for rule in read_rules()}
+    assert report is not None
+    assert report.alerts.keys() == read_rules().keys()
+    assert report.alerts["ProcessDown"][0].labels["process"] in found
+    assert {(each.name, each.value) for each in report.samples} == {("up", 0)}
+    assert fetch_report(prometheus.get_url(cell), ["up"]) is None
 
 
 def test_prometheus_is_added_to_a_running_supervisor_and_removed_again(tmp_path: Path) -> None:

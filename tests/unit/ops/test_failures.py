@@ -10,7 +10,9 @@ import pytest
 import sqlalchemy.exc
 from click.testing import CliRunner
 
-from gateway.operations import scraping
+from gateway.operations import observer, parts, probes
+from gateway.operations.prometheus import Report
+from gateway.operations.samples import Sample
 from ops import cli
 from ops.admin import doctor
 from ops.admin.service_database import open_service_database
@@ -52,7 +54,8 @@ def cell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cell:
     known = {name: ProcessInfo(name, "STOPPED", 0, 0) for name in ("rabbitmq", *made.processes)}
     monkeypatch.setattr(Supervisor, "is_running", lambda _self: True)
     monkeypatch.setattr(Supervisor, "processes", lambda _self: known)
-    monkeypatch.setattr(scraping, "_fetch", Raising(ConnectionRefusedError()))
+    monkeypatch.setattr(probes, "HTTPConnection", Raising(ConnectionRefusedError()))
+    monkeypatch.setattr(observer, "fetch_report", lambda *_: None)
     monkeypatch.setattr(psycopg, "connect", Raising(REFUSED))
     monkeypatch.setattr(rabbitmq, "find_server_script", lambda: tmp_path / "rabbitmq-server")
     monkeypatch.setattr("ops.servers.system_user.is_root", lambda: False)
@@ -105,8 +108,8 @@ def test_status_shows_every_component_when_a_probe_fails(cell: Cell, monkeypatch
 def test_status_prints_only_json_while_it_makes_the_checks_itself(
     cell: Cell, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    queue = f'{scraping.MESSAGES}{{queue="department.CGJ"}} 1'
-    monkeypatch.setattr(scraping, "_fetch", lambda *_: queue)
+    queue = Sample(parts.MESSAGES, {"queue": "department.CGJ"}, 1)
+    monkeypatch.setattr(observer, "fetch_report", lambda *_: Report({}, [queue]))
     found = json.loads(invoked(cell, "status", "--json"))
     assert "ProcessDown" in [each["alert"] for each in found["problems"]]
 

@@ -4,7 +4,7 @@ from contextlib import closing
 
 import pytest
 
-from gateway.operations import scraping
+from ops.runtime import status
 from ops.runtime.status import check_alarms
 from tests.support.answers import Answers
 
@@ -51,7 +51,7 @@ def test_a_broker_that_has_just_started_has_not_counted_its_queues_yet() -> None
 
 
 def test_a_broker_that_accepts_and_says_nothing_is_not_well(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(scraping, "_TIMEOUT_S", 0.05)
+    monkeypatch.setattr(status, "_TIMEOUT_S", 0.05)
     with closing(Answers(silent_s=0.1)) as broker:
         assert check_alarms(broker.port) == (False, "no answer")
 

@@ -1,6 +1,6 @@
 """What operators are told of a cell, by what its processes tell."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
@@ -9,41 +9,54 @@ import psycopg
 import pytest
 
 from gateway.operations.answers import Operations, Problem, Urgency
-from gateway.operations.observer import OWN_RULES, Observer
+from gateway.operations.notices import Notices
+from gateway.operations.observer import Observer, list_rules
+from gateway.operations.parts import CONSUMERS, MESSAGES
+from gateway.operations.probes import Probe
+from gateway.operations.prometheus import Alert, Report
 from gateway.operations.public_address import FAILURE, Failure, PublicAddress
-from gateway.operations.rules import read_rules
+from gateway.operations.rules import CHECKS, read_rules
 from gateway.operations.samples import Sample
-from gateway.operations.scraping import CONSUMERS, MESSAGES, Scrape
 from gateway.operations.software import REPLIES, DepartmentSoftware
 from gateway.operations.upkeep import Upkeep
+from gateway.operations.words import ALERTS, FIGURES
+from gateway.settings import GatewaySettings
 
 BEGAN = datetime(2026, 7, 1, 8, tzinfo=UTC)
 GIB = 2**30
+RULES = read_rules()
 WELL = {"database": True, "broker": True}
 
 
 class Cell:
-    """Processes that tell what a test sets, and a clock."""
+    """Processes and a Prometheus that tell what a test sets, and a clock."""
 
-    def __init__(self, connected: set[str] | None = None, *, hangs: str = "") -> None:
-        self.further: list[Sample] = []
+    def __init__(self, connected: set[str] | None = None, *, hangs: str = "", **settings: Any) -> None:
+        self.public = PublicAddress()
         self.broker_since = BEGAN - timedelta(days=1)
         self.connected = set() if connected is None else connected
         self.has_database = True
         self.replies: dict[str, int] = {}
         self.now = BEGAN
         self.free_bytes = 50 * GIB
-        self.processes: dict[str, dict[str, Any]] = {"intake": {"health": WELL}, "gateway": {"health": WELL}}
+        self.processes: dict[str, dict[str, Any]] = {
+            "intake": {"health": WELL},
+            "gateway": {"health": WELL | {"http": True}},
+        }
         self.queues: dict[str, tuple[int, int]] = {"department.CGJ": (0, 1), "department.GAF": (0, 0)}
-        self.requests = {"200": 0, "503": 0}
-        self._observer = Observer(
-            self._scrape,
-            rules=(*read_rules(), *read_rules(OWN_RULES)),
+        self.has_prometheus = True
+        self.alerts: dict[str, list[Alert]] = {name: [] for name in RULES}
+        self.scraped = ["intake", "intake-2", "gateway", "rabbitmq"]
+        self.observer = Observer(
+            tuple(self.scraped),
+            probe=lambda: [
+                Probe(process=name, up=bool(told), **told) for name, told in self.processes.items()
+            ],
+            ask_prometheus=lambda: Report(self.alerts, self._scrape()) if self.has_prometheus else None,
+            rules=list_rules(GatewaySettings(**settings)),
             free_bytes=lambda: self.free_bytes,
             upkeep=Upkeep("", expected=False, hangs=hangs),
-            public=PublicAddress(),
-            further=lambda: self.further,
-            vhost="ours",
+            public=self.public,
             software=DepartmentSoftware(self._store),
         )
 
@@ -55,30 +68,25 @@ class Cell:
 
     def exported(self) -> list[str]:
         """The queues that Prometheus is told to leave alone."""
-        [gauge] = self._observer.software.collect()
+        [gauge] = self.observer.software.collect()
         return [each.labels["queue"] for each in gauge.samples]
 
     def after(self, **time: float) -> Operations:
         """Look at the cell after some time."""
         self.now += timedelta(**time)
-        return self._observer.look(lambda: self.now)
+        return self.observer.look(lambda: self.now)
 
-    def _scrape(self) -> Sequence[Scrape]:
-        queues = [
-            Sample(metric, {"queue": name, "vhost": vhost}, value * (1 if vhost == "ours" else 1000))
-            for name, state in self.queues.items()
-            for metric, value in zip((MESSAGES, CONSUMERS), state, strict=True)
-            for vhost in ("ours", "theirs")
-        ]
-        requests = [
-            Sample("qiaotou_http_requests_total", {"status": status}, number)
-            for status, number in self.requests.items()
-        ]
-        requests += [Sample(REPLIES, {"department": code}, number) for code, number in self.replies.items()]
-        ours = [Scrape(process=name, up=bool(told), **told) for name, told in self.processes.items()]
+    def _scrape(self) -> list[Sample]:
+        uptime_s = (self.now - self.broker_since).total_seconds()
         return [
-            *ours,
-            Scrape(process="rabbitmq", up=True, since=self.broker_since, samples=(*queues, *requests)),
+            *(
+                Sample(metric, {"queue": name}, value)
+                for name, state in self.queues.items()
+                for metric, value in zip((MESSAGES, CONSUMERS), state, strict=True)
+            ),
+            *(Sample(REPLIES, {"department": code}, number) for code, number in self.replies.items()),
+            *(Sample("up", {"process": name}, 1) for name in self.scraped),
+            Sample("rabbitmq_erlang_uptime_seconds", {"process": "rabbitmq"}, uptime_s),
         ]
 
 
@@ -120,10 +128,7 @@ def test_a_department_without_software_is_no_alarm_and_one_that_had_some_is_even
     cell = Cell()
     assert [each.without_software for each in cell.after(seconds=0).departments] == [False, True]
     for each in (cell, Cell(cell.connected)):
-        assert named_after_five_hours(each) == {
-            "DepartmentDoesNotTakeItsOrders": ["CGJ"],
-            "DepartmentReadsNothing": ["CGJ"],
-        }
+        assert named_after_five_hours(each) == {"DepartmentReadsNothing": ["CGJ"]}
         assert each.exported() == ["department.GAF"]
 
 
@@ -180,7 +185,7 @@ def test_the_most_urgent_comes_first() -> None:
 def test_a_database_that_nobody_reaches_is_down() -> None:
     cell = Cell()
     for name in cell.processes:
-        cell.processes[name] = {"health": {"database": False, "broker": True}}
+        cell.processes[name] = {"health": {"database": False, "broker": True, "http": True}}
     cell.after(seconds=0)
     seen = cell.after(seconds=6)
     assert [each.up for each in seen.processes if each.code == "postgres"] == [False]
@@ -189,44 +194,67 @@ def test_a_database_that_nobody_reaches_is_down() -> None:
     assert {each.code for each in found.affected} == {"intake", "gateway"}
 
 
-def test_failing_requests_are_seen_by_how_the_counters_grow() -> None:
+def test_every_alert_has_its_words() -> None:
+    assert {*RULES, *read_rules(CHECKS)} == set(ALERTS)
+    assert [name for name, words in ALERTS.items() if words.figure not in FIGURES] == []
+
+
+def test_an_alert_of_prometheus_adds_up_the_queues_of_a_service() -> None:
     cell = Cell()
-    cell.requests = {"200": 10_000, "503": 9_000}
-    for _ in range(40):
-        cell.requests["200"] += 10
-        assert cell.after(seconds=15).problems == ()
-    for _ in range(45):
-        cell.requests = {status: number + 10 for status, number in cell.requests.items()}
-        seen = cell.after(seconds=15)
-    found = problem(seen, "RequestsFail")
-    assert found is not None
-    assert (found.urgency, found.affected[0].figure.en) == (Urgency.URGENT, "50% fail")
+    cell.alerts["QueueBacklog"] = [
+        Alert({"queue": name}, BEGAN, 1200) for name in ("rpc-intake", "intake.inbox.0")
+    ]
+    assert [each.urgency for each in cell.after(minutes=4).problems] == [Urgency.EARLY]
+    [found] = cell.after(minutes=1).problems
+    assert found.urgency is Urgency.URGENT
+    assert [(each.code, each.since, each.figure.en) for each in found.affected] == [
+        ("intake", BEGAN, "messages: 2400")
+    ]
 
 
-def test_counters_that_begin_again_do_not_count_twice() -> None:
-    cell = Cell()
-    cell.requests = {"200": 10_000, "503": 400}
-    cell.after(seconds=0)
-    cell.requests = {"200": 100, "503": 0}
-    cell.after(seconds=15)
-    assert cell.after(seconds=15).problems == ()
-
-
-@pytest.mark.parametrize("dispatch", [{}, {"health": WELL | {"database": False}}])
-def test_waiting_replies_are_shown_and_blamed_on_a_department_only_while_dispatch_works(
-    dispatch: dict[str, Any],
+@pytest.mark.parametrize(
+    ("settings", "urgency"),
+    [({}, Urgency.URGENT), ({"prometheus": "off"}, Urgency.OPEN), ({"mode": "demo"}, Urgency.OPEN)],
+)
+def test_without_prometheus_that_is_an_alert_and_processes_are_still_watched(
+    settings: dict[str, Any], urgency: Urgency
 ) -> None:
-    cell = Cell()
-    cell.processes["dispatch"] = dispatch
-    cell.queues |= {"dispatch.replies.CGJ": (1500, 0), "dispatch.inbox.0": (2, 0)}
+    cell = Cell(**settings)
+    cell.has_prometheus = False
+    cell.processes = {"intake": {}, "gateway": {"health": {"http": True, "database": True, "broker": False}}}
     cell.after(seconds=0)
-    seen = cell.after(minutes=10)
-    assert problem(seen, "DepartmentIsNotKeptUpWith") is None
+    seen = cell.after(minutes=1)
+    assert {each.alert: (each.urgency, [part.code for part in each.affected]) for each in seen.problems} == {
+        "ProcessDown": (Urgency.URGENT, ["intake", "rabbitmq"]),
+        "PrometheusDown": (urgency, [""]),
+    }
+    assert "MessagesParked" not in [each.alert for each in seen.alerts]
+
+
+def test_the_death_of_prometheus_is_mailed_and_resolves_none_of_its_alerts() -> None:
+    cell, notices = Cell(), Notices([("MessagesParked", "intake"), ("DiskLow", "media")])
+    cell.has_prometheus = False
+    due = [notices.due(cell.after(minutes=2), cell.observer.holding) for _ in range(3)][-1]
+    assert due == ((("PrometheusDown", ""),), (("DiskLow", "media"),))
+
+
+@pytest.mark.parametrize("lacking", ["rule", "process"])
+def test_a_prometheus_that_lacks_a_rule_or_a_process_is_an_alert(lacking: str) -> None:
+    cell = Cell()
+    (cell.alerts.popitem if lacking == "rule" else cell.scraped.pop)()
+    assert cell.after(seconds=0).problems == ()
+    assert [each.alert for each in cell.after(minutes=2).problems] == ["PrometheusIncomplete"]
+
+
+def test_waiting_replies_are_shown_and_prometheus_learns_that_dispatch_is_to_blame() -> None:
+    cell = Cell()
+    cell.processes["dispatch"] = {"health": WELL | {"database": False}}
+    cell.queues |= {"dispatch.replies.CGJ": (1500, 0), "dispatch.inbox.0": (2, 0)}
+    seen = cell.after(seconds=0)
     assert [each.replies for each in seen.departments] == [1500, 0]
     assert [each.messages for each in seen.services if each.code == "dispatch"] == [1502]
-    cell.processes["dispatch"] = {"health": WELL}
-    assert problem(cell.after(seconds=15), "DepartmentIsNotKeptUpWith") is None
-    assert problem(cell.after(minutes=5), "DepartmentIsNotKeptUpWith") is not None
+    [gauge] = cell.observer.failing.collect()
+    assert [each.labels["service"] for each in gauge.samples if each.value] == ["dispatch"]
 
 
 def test_after_a_start_or_a_restore_departments_have_ten_minutes_to_connect() -> None:
@@ -237,9 +265,9 @@ def test_after_a_start_or_a_restore_departments_have_ten_minutes_to_connect() ->
     assert problem(cell.after(minutes=1), "DepartmentReadsNothing") is not None
 
 
-def test_the_proxy_is_blamed_only_while_the_gateway_serves() -> None:
+def test_the_proxy_is_blamed_only_while_the_gateway_serves(monkeypatch: pytest.MonkeyPatch) -> None:
     cell = Cell()
-    cell.further = [Sample(FAILURE, {}, Failure.NOT_FORWARDED)]
+    monkeypatch.setattr(cell.public, "samples", lambda _: [Sample(FAILURE, {}, Failure.NOT_FORWARDED)])
     cell.after(seconds=0)
     [found] = cell.after(minutes=2).problems
     assert (found.alert, found.urgency) == ("PublicAddressDown", Urgency.URGENT)

@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from gateway import backup_records
-from gateway.operations import rules
 from gateway.operations.observer import create_observer
+from gateway.operations.rules import CHECKS, read_rules
 from gateway.operations.upkeep import BACKUP, Upkeep
 from gateway.settings import GatewaySettings
 from ops.cell import Cell
@@ -22,12 +22,11 @@ def measure_age(upkeep: Upkeep, now: datetime) -> timedelta:
 
 
 def test_failing_backups_alert_within_the_hour(tmp_path: Path) -> None:
-    checks = rules.read_rules(Path(rules.__file__).with_name("checks.yml"))
-    [rule] = [each for each in checks if each.name == "BackupFailing"]
+    rule = read_rules(CHECKS)["BackupFailing"]
     upkeep, made = Upkeep(str(tmp_path / "last-backup"), expected=True), datetime.now(UTC)
     (tmp_path / "last-backup").write_text(made.isoformat())
-    assert not rule.beyond(upkeep.look(made + timedelta(minutes=30)), lambda *_: 0)
-    assert rule.beyond(upkeep.look(made + timedelta(minutes=55) - rule.after), lambda *_: 0)
+    assert not rule.is_crossed_by(measure_age(upkeep, made + timedelta(minutes=30)).total_seconds())
+    assert rule.is_crossed_by(measure_age(upkeep, made + timedelta(minutes=55) - rule.after).total_seconds())
 
 
 @pytest.mark.parametrize(

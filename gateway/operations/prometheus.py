@@ -1,0 +1,82 @@
+"""Reads alerts and current values from the HTTP API of Prometheus."""
+
+import os
+from collections.abc import Iterable, Mapping
+from datetime import datetime
+
+import msgspec
+import requests
+
+from gateway.operations.samples import Sample
+
+_TIMEOUT_S = 3.0
+
+
+class Alert(msgspec.Struct, frozen=True, rename="camel"):
+    """One series for which a rule's condition has held since `active_at`."""
+
+    labels: Mapping[str, str]
+    active_at: datetime
+    value: float
+
+
+class Report(msgspec.Struct, frozen=True):
+    """The alerts of each rule that Prometheus evaluates, and the latest values of some metrics."""
+
+    alerts: Mapping[str, list[Alert]]
+    samples: list[Sample]
+
+
+class _Rule(msgspec.Struct):
+    name: str
+    health: str
+    alerts: list[Alert] = []
+
+
+class _Group(msgspec.Struct):
+    rules: list[_Rule]
+
+
+class _Groups(msgspec.Struct):
+    groups: list[_Group]
+
+
+class _Series(msgspec.Struct):
+    metric: dict[str, str]
+    value: tuple[float, float]
+
+
+class _Vector(msgspec.Struct):
+    result: list[_Series]
+
+
+class _Answer[T](msgspec.Struct):
+    data: T
+
+
+def fetch[T](url: str, path: str, kind: type[T], params: Mapping[str, str], *, timeout_s: float) -> T:
+    """Return the data of an answer. Raises: OSError, ValueError; their text may hold the URL's password."""
+    answer = requests.get(
+        f"{url.rstrip('/')}/api/v1/{path}",
+        params=params,
+        timeout=timeout_s,
+        verify=os.environ.get("SSL_CERT_FILE") or True,
+    )
+    answer.raise_for_status()
+    # Prometheus writes numbers as text.
+    found: _Answer[T] = msgspec.json.decode(answer.content, type=_Answer[kind], strict=False)  # type: ignore[valid-type]
+    return found.data
+
+
+def fetch_report(url: str, metrics: Iterable[str]) -> Report | None:
+    """Return the alerts and the values of `metrics`; None if Prometheus does not answer."""
+    query = f'{{__name__=~"{"|".join(metrics)}"}}'
+    try:
+        groups = fetch(url, "rules", _Groups, {"type": "alert"}, timeout_s=_TIMEOUT_S).groups
+        series = fetch(url, "query", _Vector, {"query": query}, timeout_s=_TIMEOUT_S).result
+    except OSError, ValueError, msgspec.MsgspecError:
+        return None
+    return Report(
+        alerts={each.name: each.alerts for group in groups for each in group.rules if each.health != "err"},
+        samples=[Sample(each.metric["__name__"], each.metric, each.value[1]) for each in series],
+    )
