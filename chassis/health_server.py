@@ -48,7 +48,7 @@ class HealthServer:
         self._port = port
         self._host = host
         self._checks = checks
-        self._metrics = make_wsgi_app(registry)
+        self._metrics = make_wsgi_app(registry, disable_compression=True)
         self._pages: Mapping[str, Page] = {ALIVE: lambda: b"{}", **pages}
         self._about = {"version": read_version(), "started_at": time.time()}
         self._server: WSGIServer | None = None

@@ -1,13 +1,15 @@
 """The Prometheus metrics of every process. Base units, no ids in labels."""
 
-from prometheus_client import Counter, Gauge, Histogram
+from prometheus_client import Counter, Gauge, Histogram, Summary, disable_created_metrics
+
+# Nothing reads them, and they would double the series of every counter.
+disable_created_metrics()  # type: ignore[no-untyped-call]
 
 _SECONDS = (0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10)
-_SIZES = (1, 2, 4, 8, 16, 32, 64, 128, 256)
 _LAGS = (0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300)
 
-BATCH_SIZE = Histogram(
-    "qiaotou_batch_size_messages", "Messages handled in one transaction", ["service", "kind"], buckets=_SIZES
+BATCH_SIZE = Summary(
+    "qiaotou_batch_size_messages", "Messages handled in one transaction", ["service", "kind"]
 )
 INBOX_APPLIED = Counter(
     "qiaotou_inbox_applied_total", "Events applied, once each and in order", ["service", "type"]
@@ -46,10 +48,7 @@ RELAY_FAILED = Counter(
 )
 RPC_REQUESTS = Counter("qiaotou_rpc_requests_total", "Requests answered", ["service", "method", "outcome"])
 RPC_SECONDS = Histogram(
-    "qiaotou_rpc_request_seconds",
-    "From taking a request to its answer",
-    ["service", "method"],
-    buckets=_SECONDS,
+    "qiaotou_rpc_request_seconds", "From taking a request to its answer", ["service"], buckets=_SECONDS
 )
 BROKER_CONNECTED = Gauge(
     "qiaotou_broker_connected", "1 while the connection to the broker stands", ["service"]

@@ -191,7 +191,7 @@ class DatabaseRelay(threading.Thread):
             rows = list_unsent(connection, held=held, limit=_BATCH)
             if rows:
                 self._publish(connection, publisher, rows)
-            self._update_gauges(connection, held)
+            self._update_gauges(connection, held, is_empty=not (rows or held))
             self._send_heartbeat(publisher)
             if rows:
                 poll = compute_pause_s(len(rows))
@@ -242,11 +242,11 @@ class DatabaseRelay(threading.Thread):
         for row in failed:
             metrics.RELAY_FAILED.labels(name, row.exchange).inc()
 
-    def _update_gauges(self, connection: Connection, held: list[str]) -> None:
+    def _update_gauges(self, connection: Connection, held: list[str], *, is_empty: bool = False) -> None:
         if time.monotonic() - self._gauges_updated_at < _COUNT_EVERY_S:
             return
         self._gauges_updated_at = time.monotonic()
-        count, oldest = connection.execute(_COUNT).one()
+        count, oldest = (0, None) if is_empty else connection.execute(_COUNT).one()
         age = 0.0 if oldest is None else (datetime.now(UTC) - oldest).total_seconds()
         metrics.OUTBOX_UNSENT.labels(self._database_name).set(count)
         metrics.OUTBOX_OLDEST.labels(self._database_name).set(max(0.0, age))

@@ -1,6 +1,5 @@
 """A service's database: its connection pool and transactions."""
 
-import time
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
@@ -11,7 +10,9 @@ from sqlalchemy import Connection, Engine
 
 from chassis.context import Context
 from chassis.data import direct
+from chassis.data.changes import Changes
 from chassis.data.fail_fast import DatabaseBreaker, FailFastPool
+from chassis.data.idle_connections import IdleConnections
 from chassis.data.outbox_signal import OutboxSignal
 from chassis.data.sql import send_if_unprepared
 from chassis.data.timeouts import TIMEOUT_S, compute_server_limit_ms, connect
@@ -30,7 +31,7 @@ class Database:
     `source` is the name under which the service's events are emitted. `timeout_s` is how long a statement may
     take before its connection is considered dead, and `pool_wait_s` how long to wait for a free connection.
     With `fail_fast`, only one caller at a time waits for a database that is not responding, and the others
-    fail at once. `changed_at` is when this process last handled or sent a message (monotonic seconds).
+    fail at once.
     """
 
     def __init__(
@@ -45,7 +46,7 @@ class Database:
     ) -> None:
         limit_ms = compute_server_limit_ms(timeout_s)
         self.source = source
-        self.changed_at = time.monotonic()
+        self.changes = Changes()
         self._signal = OutboxSignal()
         address = sa.make_url(url.replace("postgresql://", "postgresql+psycopg://", 1))
         # The arguments below would replace those of the URL.
@@ -57,7 +58,7 @@ class Database:
             max_overflow=0,
             pool_timeout=pool_wait_s,
             pool_recycle=600,
-            # Prefer the connection used last, which has prepared the frequent statements.
+            # Prefer the connection used last, which has prepared the frequent statements; the others close.
             pool_use_lifo=True,
             # Everything below ends its own transaction; the pool's additional rollback would cost a round
             # trip.
@@ -80,6 +81,7 @@ class Database:
             self.engine.pool.breaker = breaker
         sa.event.listen(self.engine, "do_connect", partial(connect, timeout_s, breaker))
         sa.event.listen(self.engine, "do_execute", send_if_unprepared)
+        IdleConnections(self.engine)
 
     @contextmanager
     def reading(self) -> Iterator[Connection]:
@@ -110,7 +112,7 @@ class Database:
                 yield uow
                 if uow.outbox.has_written:
                     self._signal.send(connection)
-                    self.changed_at = time.monotonic()
+                    self.changes.note_message()
             uow.run_after_commit()
 
     @contextmanager

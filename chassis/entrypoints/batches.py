@@ -1,6 +1,5 @@
 """Entrypoints that receive messages in batches: events, commands, and queues listed in the database."""
 
-import time
 from collections.abc import Callable, Sequence
 from typing import Any
 
@@ -73,7 +72,7 @@ class _BatchEntrypoint(Entrypoint):  # type: ignore[misc]
 
         self.container.spawn_worker(self, (batch,), {}, handle_result=handle_result)
         result = done.wait()
-        get_database(self.container).changed_at = time.monotonic()
+        get_database(self.container).changes.note_message()
         return result
 
 

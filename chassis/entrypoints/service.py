@@ -45,6 +45,12 @@ class Service:
         """Answer a query."""
         return self.queries.process(self.database, message)
 
+    @WhenDueTimer.decorator  # type: ignore[untyped-decorator]
+    def look_for_changes(self) -> None:
+        """Wake the resting timers if anybody has written."""
+        with self.database.reading() as connection:
+            self.database.changes.look(connection)
+
     @AfterChangesTimer.decorator(seconds=5.0, eager=True)  # type: ignore[untyped-decorator]
     def replay_requested(self) -> None:
         """Apply the parked events that are marked for replay."""

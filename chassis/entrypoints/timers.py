@@ -3,15 +3,21 @@
 import math
 import time
 from collections.abc import Callable
+from datetime import datetime
 from itertools import count
 from typing import Any
 
+import psycopg
+import sqlalchemy as sa
 from eventlet import Timeout
+from eventlet.event import Event
 from nameko.timer import Timer
 
+from chassis.data.clock import cell_now
 from chassis.entrypoints.container import get_database, get_settings, is_leader
+from chassis.features import NO_DEADLINE
 
-IDLE_AFTER_S, IDLE_INTERVAL_S = 15.0, 15.0
+IDLE_AFTER_S, IDLE_INTERVAL_S, MAX_REST_S = 15.0, 15.0, 60.0
 # With `max_interval_s`, the interval grows to this many times the duration of the last run.
 INTERVAL_PER_RUN = 25
 # Timers are staggered, because those that run at the same moment each keep a connection in the pool.
@@ -20,15 +26,31 @@ _numbers = count()
 
 
 class _MonotonicTimer(Timer):  # type: ignore[misc]
-    """nameko's timer, based on a monotonic clock.
+    """nameko's timer, based on a monotonic clock, which rests if it has `wakes_at`.
 
     nameko uses the wall clock: if the clock is set back, nameko's timer stops for that length of time; if the
     clock is set forward, the timer runs once for every interval that was skipped.
     """
 
+    def __init__(self, *, wakes_at: sa.Executable | None = None, **kwargs: Any) -> None:
+        super().__init__(**kwargs)
+        self._wakes_at = wakes_at
+        self._woken = Event()
+        self._has_failed = False
+
     def start(self) -> None:
         """Start the thread that nameko's `stop` and `kill` end."""
         self.gt = self.container.spawn_managed_thread(self._loop)
+
+    def stop(self) -> None:
+        """End a rest, and wait for the thread."""
+        self._wake()
+        super().stop()
+
+    def handle_result(self, worker_ctx: Any, result: Any, exc_info: Any) -> Any:
+        """Note whether the run has failed, after which the timer does not rest."""
+        self._has_failed = exc_info is not None
+        return super().handle_result(worker_ctx, result, exc_info)
 
     def _loop(self) -> None:
         """Run the method at each tick until the timer is stopped. Missed ticks are skipped."""
@@ -36,12 +58,53 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         due = time.monotonic() + shift_s + (0.0 if self.eager else self.interval)
         while not self._wait_for_stop(due - time.monotonic()):
             began = time.monotonic()
-            if self._is_needed():
+            seen = self._count_changes()
+            has_run = self._is_needed()
+            if has_run:
                 self.handle_timer_tick()
                 self.worker_complete.wait()
                 self.worker_complete.reset()
             now = time.monotonic()
             due = max(due + self._compute_interval_s(now - began), now)
+            if has_run and self._rest(seen, began):
+                due = max(due, time.monotonic() + shift_s)
+
+    def _count_changes(self) -> int | None:
+        """Return the number of changes so far; None if the timer never rests."""
+        return None if self._wakes_at is None else get_database(self.container).changes.count
+
+    def _rest(self, seen: int | None, began: float) -> bool:
+        """If nothing is left to do, sleep until something changes or is due; return whether it has slept."""
+        if seen is None or self._has_failed or not self._is_idle_since(began):
+            return False
+        seconds, changes = self._compute_rest_s(), get_database(self.container).changes
+        if seconds <= 0 or changes.count != seen or self.should_stop.ready():
+            return False
+        self._woken = Event()
+        changes.listeners.add(self._wake)
+        self._woken.wait(seconds)
+        changes.listeners.discard(self._wake)
+        return True
+
+    def _is_idle_since(self, moment: float) -> bool:
+        return get_database(self.container).changes.handled_at + IDLE_AFTER_S < moment
+
+    def _compute_rest_s(self) -> float:
+        """Return the seconds until the next deadline, at most a minute; 0 if the database is away."""
+        if self._wakes_at is None or self._wakes_at is NO_DEADLINE:
+            return MAX_REST_S
+        try:
+            with get_database(self.container).reading() as connection:
+                at: datetime | None = connection.scalar(self._wakes_at)
+                return (
+                    MAX_REST_S if at is None else min((at - cell_now(connection)).total_seconds(), MAX_REST_S)
+                )
+        except sa.exc.SQLAlchemyError, psycopg.Error:
+            return 0.0
+
+    def _wake(self) -> None:
+        if not self._woken.ready():
+            self._woken.send()
 
     def _compute_interval_s(self, took_s: float) -> float:  # noqa: ARG002 - for subclasses
         """Return the seconds between runs, given that the last run took `took_s`."""
@@ -93,7 +156,7 @@ class AfterChangesTimer(_MonotonicTimer):
     def __init__(
         self, seconds: float, *, eager: bool = False, max_interval_s: float = 0.0, **kwargs: Any
     ) -> None:
-        super().__init__(interval=seconds, eager=eager, **kwargs)
+        super().__init__(interval=seconds, eager=eager, wakes_at=NO_DEADLINE, **kwargs)
         self._max_interval_s = max_interval_s
         self._began_at = -math.inf
 
@@ -103,9 +166,8 @@ class AfterChangesTimer(_MonotonicTimer):
 
     def _is_needed(self) -> bool:
         """Return whether to run at this tick: always while the process is active, rarely while idle."""
-        now, changed_at = time.monotonic(), get_database(self.container).changed_at
-        is_idle = changed_at + IDLE_AFTER_S < self._began_at
-        if is_idle and now - self._began_at < IDLE_INTERVAL_S:
+        now = time.monotonic()
+        if self._is_idle_since(self._began_at) and now - self._began_at < IDLE_INTERVAL_S:
             return False
         self._began_at = now
         return True

@@ -3,13 +3,21 @@
 from collections.abc import Callable, Sequence
 
 import msgspec
+import sqlalchemy as sa
 
 from chassis.bus.inbound import Inbound
 from chassis.data.engine import Database
 
+# For a timer that may be a minute late, unless the data has changed.
+NO_DEADLINE = sa.text("SELECT NULL")
+
 
 class Timer(msgspec.Struct, frozen=True):
-    """The base of timers, which call `run` repeatedly. An exception is logged and does not stop a timer."""
+    """The base of timers, which call `run` repeatedly. An exception is logged and does not stop a timer.
+
+    A timer with `wakes_at` rests while its process is idle: until anybody writes, until the time on the
+    cell's clock that this query selects, and at most for a minute. A time that is too early only costs a run.
+    """
 
     name: str
     run: Callable[[Database], object]
@@ -29,13 +37,14 @@ class Every(Timer, frozen=True, kw_only=True):
     first_only: bool = False
     exclusive: bool = False
     only_if: Callable[[], bool] | None = None
+    wakes_at: sa.Executable | None = None
 
 
 class AfterChanges(Timer, frozen=True, kw_only=True):
     """A timer for work that only arises after the service has handled or sent a message.
 
-    It runs every `seconds` while the process is active, and every 15 seconds while it is idle, to pick up
-    work left by a killed process. With `eager` it also runs at startup. With `max_interval_s`, slow runs
+    It runs every `seconds` while the process is active. Otherwise it rests, and picks up the work of other
+    processes within 15 seconds. With `eager` it also runs at startup. With `max_interval_s`, slow runs
     lengthen the interval up to that limit, so that batches grow under load.
     """
 
@@ -44,8 +53,10 @@ class AfterChanges(Timer, frozen=True, kw_only=True):
     max_interval_s: float = 0.0
 
 
-class WhenDue(Timer, frozen=True):
+class WhenDue(Timer, frozen=True, kw_only=True):
     """A timer for deadlines on the cell's clock; its interval is the setting `due_poll_s`."""
+
+    wakes_at: sa.Executable | None = None
 
 
 class ReplyQueues(msgspec.Struct, frozen=True, kw_only=True):

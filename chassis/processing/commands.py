@@ -138,7 +138,7 @@ class CommandProcessor:
         method = method if method in self.by_method else "unknown"
         label = outcome.code if isinstance(outcome, Refusal) else "ok"
         metrics.RPC_REQUESTS.labels(self.service, method, label).inc()
-        metrics.RPC_SECONDS.labels(self.service, method).observe(seconds)
+        metrics.RPC_SECONDS.labels(self.service).observe(seconds)
 
     def _run_with_retries(
         self,

@@ -86,7 +86,7 @@ class QueryProcessor:
         except Exception as error:  # noqa: BLE001 - every caller gets an answer
             return self._encode_refusal(method, _to_refusal(error, method))
         finally:
-            metrics.RPC_SECONDS.labels(self.service, method).observe(time.perf_counter() - started)
+            metrics.RPC_SECONDS.labels(self.service).observe(time.perf_counter() - started)
         reply = rpc.encode_result(body)
         if len(reply) > MAX_MESSAGE_BYTES:
             log.error("query.answer_too_large", method=method, size_bytes=len(reply))

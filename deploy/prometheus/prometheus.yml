@@ -27,5 +27,9 @@ scrape_configs:
     metrics_path: /metrics/detailed
     params:
       family: [queue_coarse_metrics, queue_metrics]
+    metric_relabel_configs:
+      - source_labels: [__name__]
+        regex: rabbitmq_detailed_queue_(messages|messages_bytes|consumers)
+        action: keep
     file_sd_configs:
       - files: [targets/broker.json]

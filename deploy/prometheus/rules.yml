@@ -33,7 +33,7 @@ groups:
 
       # The sum over all quorum queues, of which each running one has at least 1. A new broker has not counted yet.
       - alert: BrokerQueuesStopped
-        expr: rabbitmq_raft_term_total == 0 unless on () rabbitmq_erlang_uptime_seconds < 30
+        expr: rabbitmq_raft_term_total == 0 unless on () rabbitmq_erlang_uptime_seconds < 45
         for: 30s
         labels: { severity: page }
         annotations:

@@ -14,7 +14,7 @@ from gateway.background.eraser import Eraser
 from gateway.background.expiry import MediaExpiry
 from gateway.background.pairs import finish_pairs
 from gateway.background.stripper import strip_files
-from gateway.background.timers import Timers
+from gateway.background.timers import Resting, Timers
 from gateway.background.transcriber import Transcriber
 from gateway.erasure_signal import SqlErasureSignal
 from gateway.pending_commands import SqlPendingCommands
@@ -23,7 +23,7 @@ from gateway.speech.client import SpeechClient
 from gateway.speech.settings import read_speech_settings
 
 _CLEANUP_EVERY_S, _ERASURE_EVERY_S, _PAIRS_EVERY_S = 600.0, 30.0, 5.0
-_TRANSCRIPTION_EVERY_S, _STOP_CHECK_S, _DOORS_EVERY_S = 2.0, 0.5, 5.0
+_TRANSCRIPTION_EVERY_S, _STOP_CHECK_S, _DOORS_EVERY_S = 2.0, 1.0, 5.0
 _DUTY_PHONES_EVERY_S, _STRIPPING_EVERY_S, _ACCESS_EVERY_S = 10.0, 10.0, 5.0
 
 
@@ -56,11 +56,13 @@ class GatewayChild(Worker):
         timers = Timers(Leases(services.settings.database_url))
         timers.start("cleanup", partial(clean_up, *stores, pending, expiry), every_s=_CLEANUP_EVERY_S).set()
         timers.start("pair", partial(finish_pairs, pending, rpc), every_s=_PAIRS_EVERY_S)
-        timers.start("duty_phones", partial(copy_duty_phones, rpc), every_s=_DUTY_PHONES_EVERY_S)
-        timers.start("doors", partial(copy_doors, rpc), every_s=_DOORS_EVERY_S)
-        strip = partial(strip_files, database, services.storage, rpc)
-        timers.start("stripping", strip, every_s=_STRIPPING_EVERY_S)
-        timers.start("access", partial(record_access, SqlSessions(database), rpc), every_s=_ACCESS_EVERY_S)
+        for name, work, every_s in (
+            ("duty_phones", partial(copy_duty_phones, rpc), _DUTY_PHONES_EVERY_S),
+            ("doors", partial(copy_doors, rpc), _DOORS_EVERY_S),
+            ("stripping", partial(strip_files, database, services.storage, rpc), _STRIPPING_EVERY_S),
+            ("access", partial(record_access, SqlSessions(database), rpc), _ACCESS_EVERY_S),
+        ):
+            timers.start(name, Resting(database, work), every_s=every_s)
         eraser = Eraser(rpc, services.uploads.erase)
         erasure_due = timers.start("erasure", eraser.erase_all, every_s=_ERASURE_EVERY_S)
         _start_transcriber(services, timers)

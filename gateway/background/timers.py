@@ -1,17 +1,42 @@
 """Runs functions at intervals, in only one of a cell's gateways at a time."""
 
 import threading
+import time
 from collections.abc import Callable
 
 import structlog
 
+from chassis.data.changes import read_version
+from chassis.data.engine import Database
 from chassis.data.leases import Leases
 from chassis.shutdown import wait_for
 
 log = structlog.get_logger()
 
 _LEASE = "background"
-_STOP_WITHIN_S = 2.0
+_STOP_WITHIN_S, _MAX_REST_S = 2.0, 60.0
+# The timers tick together, and would each keep a connection.
+_looking = threading.Lock()
+
+
+class Resting:
+    """Work that follows from stored data, and is skipped for up to a minute while nobody writes.
+
+    All databases of a cell are on one server, so the gateway's shows whether a service has written.
+    """
+
+    def __init__(self, database: Database, work: Callable[[], None]) -> None:
+        self._database = database
+        self._work = work
+        self._version, self._done_at = "", 0.0
+
+    def __call__(self) -> None:
+        """Do the work, unless it has succeeded since the last change."""
+        with _looking, self._database.reading() as connection:
+            version = read_version(connection)
+        if version != self._version or time.monotonic() - self._done_at > _MAX_REST_S:
+            self._work()
+            self._version, self._done_at = version, time.monotonic()
 
 
 class Timers:

@@ -14,13 +14,13 @@ import psutil
 from chassis.health_server import ALIVE
 from ops.ports import LOOPBACK
 
-ROUND_S = 5.0
+ROUND_S = 10.0
 # How long a process may be silent while it does nothing, and how much CPU time it may use while it is silent.
 MAX_IDLE_S, MAX_COMPUTING_S = 60.0, 300.0
 # Of a period: the time on a CPU, or waiting for one, below which a process has done nothing.
 _IDLE_SHARE = 0.05
 # A longer period means that the observer itself was held up, as when a virtual machine is paused.
-_MAX_PERIOD_S = 10.0
+_MAX_PERIOD_S = 1.5 * ROUND_S
 _TIMEOUT_S = 30.0
 # States of a thread: it runs or waits for a CPU; it waits for the disk or for swapped memory; it is stopped.
 _WORKING, _STOPPED = frozenset("RD"), "T"

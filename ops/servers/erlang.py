@@ -6,8 +6,9 @@ _FEW_CORES = 2
 _ON_LOOPBACK = "-kernel inet_dist_use_interface {127,0,0,1}"
 # Erlang allocates its table of processes at the start, and RabbitMQ asks for a million.
 _TABLES = "+P 131072"
-# A single node has no other one whose failure it would have to notice within a tenth of a second.
-_ALONE = "-aten heartbeat_interval 2000"
+# A single node has no other one whose failure it would have to notice within a tenth of a second. Its
+# queues only tick to count their messages, which they do as often as Prometheus asks.
+_ALONE = "-aten heartbeat_interval 2000 -rabbit quorum_tick_interval 15000 collect_statistics_interval 15000"
 # Erlang's threads would spin while they are idle.
 _NO_SPINNING = "+sbwt none +sbwtdcpu none +sbwtdio none"
 # On a small machine the services need a core too, and one scheduler does the work of two with less CPU.

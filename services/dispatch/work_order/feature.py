@@ -5,6 +5,7 @@ import sqlalchemy as sa
 from chassis.data.engine import Database
 from chassis.features import (
     NAMES_STAFF,
+    NO_DEADLINE,
     ONLY_IDS,
     Every,
     Feature,
@@ -49,6 +50,8 @@ def _count_open(database: Database) -> None:
     metrics.show_waiting(queries.count_waiting(database))
 
 
+_NEXT_TIMER = sa.text("SELECT min(at) FROM due")
+
 WORK_ORDERS = Feature(
     commands=(*routes.COMMANDS, *draft_handlers.COMMANDS),
     queries=(
@@ -60,8 +63,8 @@ WORK_ORDERS = Feature(
     ),
     events=(*handlers.EVENTS, *absences.EVENTS, *city_deadlines.EVENTS),
     timers=(
-        Every("count_open", _count_open, seconds=5.0, first_only=True),
-        WhenDue("watch_the_clock", timer_handlers.run_all_due),
+        Every("count_open", _count_open, seconds=5.0, first_only=True, wakes_at=NO_DEADLINE),
+        WhenDue("watch_the_clock", timer_handlers.run_all_due, wakes_at=_NEXT_TIMER),
     ),
     reply_queues=(
         # A small window keeps a department that sends very many messages from holding up the others.

@@ -1,5 +1,7 @@
 """The timer of automatic hearings: it assigns seats when registration ends, and starts the day's check-in."""
 
+import sqlalchemy as sa
+
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
@@ -12,6 +14,10 @@ WHERE automatic AND (state = 'registration' AND registration_until <= %(now)s
                      OR state = 'seats_locked' AND held_at - interval '1 day' <= %(now)s)
 ORDER BY id
 """
+NEXT_STEP = sa.text("""
+SELECT min(CASE state WHEN 'registration' THEN registration_until ELSE held_at - interval '1 day' END)
+FROM hearing WHERE automatic AND state IN ('registration', 'seats_locked')
+""")
 
 
 def run_all(database: Database) -> None:

@@ -1,7 +1,7 @@
 """The joint conference and its resolutions."""
 
 from chassis.data.engine import Database
-from chassis.features import NAMES_STAFF, Every, Feature, NoOpenMatters, impersonal, kept
+from chassis.features import NAMES_STAFF, NO_DEADLINE, Every, Feature, NoOpenMatters, impersonal, kept
 from services.governance import metrics
 from services.governance.meeting import handlers, queries
 
@@ -15,7 +15,7 @@ MEETINGS = Feature(
     commands=handlers.COMMANDS,
     queries=queries.QUERIES,
     events=handlers.EVENTS,
-    timers=(Every("count_open", _count_open, seconds=5.0, first_only=True),),
+    timers=(Every("count_open", _count_open, seconds=5.0, first_only=True, wakes_at=NO_DEADLINE),),
     tables=(
         kept(
             "agenda_timeline",

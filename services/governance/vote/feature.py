@@ -1,5 +1,7 @@
 """Votes, from the draft to the signed bundle."""
 
+import sqlalchemy as sa
+
 from chassis.crypto.signing import load_signing_key
 from chassis.crypto.vote_keys import load_vote_keys
 from chassis.data.engine import Database
@@ -29,6 +31,12 @@ def _sign_bundles(database: Database) -> None:
     bundle_timers.sign_all(database, load_signing_key())
 
 
+# Only the opening and the closing of a vote are due to the second.
+_NEXT_STEP = sa.text("""
+SELECT min(CASE state WHEN 'noticed' THEN opens_at ELSE closes_at END)
+FROM vote WHERE state IN ('noticed', 'open', 'extended')
+""")
+
 VOTES = Feature(
     commands=(
         *handlers.COMMANDS,
@@ -41,7 +49,7 @@ VOTES = Feature(
     queries=(*queries.QUERIES, *bundle_queries.QUERIES, *paper_queries.QUERIES, *box_queries.QUERIES),
     events=handlers.EVENTS,
     timers=(
-        WhenDue("run_votes", timers.run_all),
+        WhenDue("run_votes", timers.run_all, wakes_at=_NEXT_STEP),
         Every("remind_of_counts", timers.remind_all, seconds=60.0),
         Every("pass_stalled_recalls", stalled_recalls.pass_to_district, seconds=60.0),
         AfterChanges("sign_bundles", _sign_bundles, seconds=1.0),

@@ -1,7 +1,7 @@
 """Cases from report 上报 to archive 归档."""
 
 from chassis.data.engine import Database
-from chassis.features import ONLY_IDS, Every, Feature, Matter, WhenDue, erased, impersonal, kept
+from chassis.features import NO_DEADLINE, ONLY_IDS, Every, Feature, Matter, WhenDue, erased, impersonal, kept
 from contracts.changes import BOUNDARY_CHANGES, DEATHS, LOCAL_MOVES, Change
 from services.blackout import TextTable
 from services.intake import metrics
@@ -40,12 +40,19 @@ CASES = Feature(
     queries=(*QUERIES, *workload.QUERIES, *own_reports.QUERIES, *later_marks.QUERIES),
     events=EVENTS,
     timers=(
-        WhenDue("archive_rested", timers.archive_all_due),
+        WhenDue("archive_rested", timers.archive_all_due, wakes_at=NO_DEADLINE),
         Every("sum_up_week", workload.publish_weekly_summary, seconds=600.0),
         Every("release_merged", timers.release_merged, seconds=600.0, eager=True, exclusive=True),
-        Every("follow_vacancies", timers.follow_vacancies, seconds=15.0, eager=True, exclusive=True),
+        Every(
+            "follow_vacancies",
+            timers.follow_vacancies,
+            seconds=15.0,
+            eager=True,
+            exclusive=True,
+            wakes_at=NO_DEADLINE,
+        ),
         Every("complete_waits", timers.complete_waits, seconds=86_400.0, eager=True, first_only=True),
-        Every("show_open_cases", _show_open_cases, seconds=5.0, first_only=True),
+        Every("show_open_cases", _show_open_cases, seconds=5.0, first_only=True, wakes_at=NO_DEADLINE),
     ),
     tables=(
         erased("cases", "case_timeline", "case_words"),

@@ -17,7 +17,10 @@ from services.intake.danger.escalation import update_marks
 DANGERS = Feature(
     commands=(*handlers.COMMANDS, *rule_handlers.COMMANDS, *duty_list.COMMANDS),
     queries=(*handlers.QUERIES, *rule_handlers.QUERIES, *duty_list.QUERIES),
-    timers=(WhenDue("confirm_dangers", timers.confirm_all_overdue), WhenDue("escalate", timers.alert_all)),
+    timers=(
+        WhenDue("confirm_dangers", timers.confirm_all_overdue, wakes_at=timers.NEXT_CONFIRMATION),
+        WhenDue("escalate", timers.alert_all, wakes_at=timers.NEXT_ALERT),
+    ),
     tables=(kept("danger_rules", "duty_list", why=NAMES_STAFF),),
     hooks=(
         BEFORE_SAVE.attach(rescues.resume_rescue),

@@ -2,6 +2,8 @@
 
 from collections.abc import Callable
 
+import sqlalchemy as sa
+
 from chassis.context import Context
 from chassis.data.clock import cell_now
 from chassis.data.engine import Database
@@ -23,6 +25,15 @@ _UNSIGNED = """
 WHERE danger AND closed_at IS NULL AND aside_at IS NULL
 AND rescue_id IS NULL AND state = ANY(%(states)s) AND (alarm -> 'in_flood' = 'true') IS NOT TRUE
 """
+NEXT_CONFIRMATION = sa.text("SELECT min(danger_due_at) FROM cases")
+# The timer does not rest while a danger is unsigned.
+NEXT_ALERT = sa.text("""
+SELECT least(min(listen_by), (
+    SELECT cell_now() FROM cases
+    WHERE danger AND closed_at IS NULL AND aside_at IS NULL
+    AND rescue_id IS NULL AND state = ANY(:states) LIMIT 1
+)) FROM cases
+""").bindparams(states=[each.value for each in escalation.UNSIGNED])
 
 
 def confirm_all_overdue(database: Database) -> None:

@@ -4,6 +4,7 @@ import sqlalchemy as sa
 
 from chassis.features import (
     NAMES_STAFF,
+    NO_DEADLINE,
     AfterChanges,
     Every,
     Feature,
@@ -71,7 +72,7 @@ HOTLINE = Feature(
             eager=True,
             max_interval_s=30.0,
         ),
-        WhenDue("remind_of_city_deadlines", deadlines.remind_holders),
+        WhenDue("remind_of_city_deadlines", deadlines.remind_holders, wakes_at=NO_DEADLINE),
     ),
     tables=(
         erased("answered_question", "historical_case", "ticket_danger", "ticket_reply"),

@@ -16,10 +16,13 @@ from services.intake.incident.needs import handlers as need_handlers
 from services.intake.incident.needs import queries as need_queries
 from services.intake.incident.needs import raising
 from services.intake.incident.overview import handlers as overview_handlers
+from services.intake.incident.repository import incidents
 from services.intake.incident.running import handlers as running_handlers
 from services.intake.incident.running.proposals import propose_all
 from services.intake.incident.running.resuming import resume_all
 from services.intake.incident.running.timers import advance_all
+
+_WHILE_CURRENT = sa.select(sa.func.cell_now()).where(sa.exists().where(incidents.c.ended_at.is_(None)))
 
 INCIDENTS = Feature(
     commands=(
@@ -38,8 +41,8 @@ INCIDENTS = Feature(
     ),
     events=reminders.EVENTS,
     timers=(
-        WhenDue("run_incidents", advance_all),
-        WhenDue("remind_of_incidents", reminders.remind_all),
+        WhenDue("run_incidents", advance_all, wakes_at=_WHILE_CURRENT),
+        WhenDue("remind_of_incidents", reminders.remind_all, wakes_at=_WHILE_CURRENT),
         AfterChanges("resume_incidents", resume_all, seconds=2.0),
         AfterChanges("propose_incidents", propose_all, seconds=5.0, max_interval_s=15.0),
         AfterChanges("join_incidents", joining_handlers.update_members, seconds=2.0),

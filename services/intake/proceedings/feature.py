@@ -1,7 +1,7 @@
 """Applications, mediations and petitions."""
 
 from chassis.data.engine import Database
-from chassis.features import AfterChanges, Feature, WhenDue, impersonal
+from chassis.features import NO_DEADLINE, AfterChanges, Feature, WhenDue, impersonal
 from services.intake.case import timers as case_timers
 from services.intake.case.hooks import AFTER_SAVE, BEFORE_SAVE
 from services.intake.proceedings import handlers
@@ -30,7 +30,7 @@ PROCEEDINGS = Feature(
     ),
     queries=(*handlers.QUERIES, *application_handlers.QUERIES, *petition_handlers.QUERIES, *persons.QUERIES),
     timers=(
-        WhenDue("watch_limits", _watch_limits),
+        WhenDue("watch_limits", _watch_limits, wakes_at=NO_DEADLINE),
         AfterChanges("publish_approvals", publish_approvals, seconds=5.0, eager=True),
     ),
     tables=(impersonal("catalogue_item"), impersonal("approval_feed")),

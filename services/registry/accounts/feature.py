@@ -1,6 +1,6 @@
 """Accounts, passwords, second factors and the posts of staff."""
 
-from chassis.features import Every, Feature, erased, impersonal, kept
+from chassis.features import NO_DEADLINE, Every, Feature, erased, impersonal, kept
 from services.registry.accounts import (
     colleagues,
     deletion,
@@ -48,11 +48,23 @@ ACCOUNTS = Feature(
     ),
     events=election_members.EVENTS,
     timers=(
-        Every("publish_vacancies", vacancies.publish_vacancies, seconds=10.0, eager=True, exclusive=True),
+        Every(
+            "publish_vacancies",
+            vacancies.publish_vacancies,
+            seconds=10.0,
+            eager=True,
+            exclusive=True,
+            wakes_at=NO_DEADLINE,
+        ),
         Every("forget_old_failures", queries.delete_old_failures, seconds=60.0),
         Every("follow_the_calendar", staff_handlers.publish_appointment_changes, seconds=60.0),
         Every(
-            "publish_staff_names", local_staff.publish_staff_names, seconds=10.0, eager=True, exclusive=True
+            "publish_staff_names",
+            local_staff.publish_staff_names,
+            seconds=10.0,
+            eager=True,
+            exclusive=True,
+            wakes_at=NO_DEADLINE,
         ),
     ),
     tables=(

@@ -2,7 +2,9 @@
 
 from functools import partial
 
-from chassis.features import ONLY_IDS, Every, Feature, NoOpenMatters, erased, kept
+import sqlalchemy as sa
+
+from chassis.features import NO_DEADLINE, ONLY_IDS, Every, Feature, NoOpenMatters, erased, kept
 from services.registry.hooks import DELETE_ROWS, DELETE_UNREADABLE, ENCRYPTED_TABLES, SIGN_OUT, EncryptedTable
 from services.registry.messaging import contact_queries, preview, sender, trial
 from services.registry.messaging.delivery.message import Channel
@@ -33,12 +35,20 @@ FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text)
 WHERE state = 'waiting' AND next_at IS NOT NULL AND notice->>'person_id' = person_id::text
 AND (channel = 'wechat' OR cause IN ('phone_changed', 'died'))
 """
+_WHILE_PENDING = sa.text("SELECT cell_now() FROM delivery WHERE next_at IS NOT NULL LIMIT 1")
 
 
 def _declare_sender(name: str, channel: Channel, *, seconds: float) -> Every:
     """Return the timer that sends a channel's due messages, if the channel is configured."""
     send = partial(sender.send_due, channel=channel, every_s=seconds)
-    return Every(name, send, seconds=seconds, exclusive=True, only_if=partial(is_configured, channel))
+    return Every(
+        name,
+        send,
+        seconds=seconds,
+        exclusive=True,
+        only_if=partial(is_configured, channel),
+        wakes_at=_WHILE_PENDING,
+    )
 
 
 MESSAGING = Feature(
@@ -58,10 +68,27 @@ MESSAGING = Feature(
             only_if=is_any_configured,
         ),
         Every(
-            "measure_delivery_failures", sender.measure_failures, seconds=10.0, eager=True, first_only=True
+            "measure_delivery_failures",
+            sender.measure_failures,
+            seconds=10.0,
+            eager=True,
+            first_only=True,
+            wakes_at=_WHILE_PENDING,
         ),
-        Every("tell_reach", notice_handlers.publish_reach_changes, seconds=20.0, eager=True),
-        Every("follow_up_deliveries", sender.follow_up, seconds=sender.FOLLOW_UP_S, exclusive=True),
+        Every(
+            "tell_reach",
+            notice_handlers.publish_reach_changes,
+            seconds=20.0,
+            eager=True,
+            wakes_at=NO_DEADLINE,
+        ),
+        Every(
+            "follow_up_deliveries",
+            sender.follow_up,
+            seconds=sender.FOLLOW_UP_S,
+            exclusive=True,
+            wakes_at=_WHILE_PENDING,
+        ),
         Every("forget_old_deliveries", sender.delete_old, seconds=3600.0),
     ),
     tables=(erased("contact", "delivery"), kept("reach", why=ONLY_IDS)),

@@ -1,6 +1,15 @@
 """Places, departments, categories, the calendar and the district's profile."""
 
-from chassis.features import NAMES_STAFF, Every, Feature, NoOpenMatters, WhenDue, impersonal, kept
+from chassis.features import (
+    NAMES_STAFF,
+    NO_DEADLINE,
+    Every,
+    Feature,
+    NoOpenMatters,
+    WhenDue,
+    impersonal,
+    kept,
+)
 from services.registry.places import locating
 from services.registry.places.calendar import queries as calendar_queries
 from services.registry.places.calendar.handlers import measure_unpublished
@@ -31,7 +40,7 @@ PLACES = Feature(
         *reference_queries.QUERIES,
     ),
     timers=(
-        WhenDue("apply_reference_changes", reference_handlers.apply_due),
+        WhenDue("apply_reference_changes", reference_handlers.apply_due, wakes_at=NO_DEADLINE),
         Every("measure_calendar", measure_unpublished, seconds=60.0),
     ),
     tables=(

@@ -1,6 +1,6 @@
 """Requests about one's own data, the deletion of persons, and key rotation."""
 
-from chassis.features import Every, Feature, erased, impersonal, kept
+from chassis.features import NO_DEADLINE, Every, Feature, erased, impersonal, kept
 from services.registry.hooks import (
     APPLY_PERSON_CHANGES,
     DELETE_ROWS,
@@ -29,7 +29,7 @@ PRIVACY = Feature(
     commands=handlers.COMMANDS,
     queries=(*own_data.QUERIES, *erasures.QUERIES, *handlers.QUERIES, *queries.QUERIES),
     timers=(
-        Every("keep_deleted", deletion.reapply_deletions, seconds=5.0, eager=True),
+        Every("keep_deleted", deletion.reapply_deletions, seconds=5.0, eager=True, wakes_at=NO_DEADLINE),
         Every("reseal", key_rotation.reseal, seconds=60.0),
     ),
     tables=(

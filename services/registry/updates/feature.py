@@ -1,6 +1,6 @@
 """Updates to the register that staff hand in."""
 
-from chassis.features import Every, Feature, erased
+from chassis.features import NO_DEADLINE, Every, Feature, erased
 from services.registry.hooks import (
     APPLY_PERSON_CHANGES,
     DELETE_PLACE_ROWS,
@@ -30,7 +30,7 @@ UPDATES = Feature(
     queries=queries.QUERIES,
     timers=(
         Every("remind_of_updates", handlers.remind_of_overdue, seconds=600.0),
-        Every("close_register_questions", questions.close_answered, seconds=30.0),
+        Every("close_register_questions", questions.close_answered, seconds=30.0, wakes_at=NO_DEADLINE),
     ),
     matters=MATTERS,
     tables=(erased("register_update"),),

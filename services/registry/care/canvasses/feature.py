@@ -13,6 +13,7 @@ from services.registry.care.canvasses import (
     reported_homes,
     roll_call,
     todos,
+    unreached,
 )
 from services.registry.care.canvasses.repository import Targets
 from services.registry.care.rounds.matters import DEPARTURES, FOLLOWED
@@ -36,7 +37,7 @@ def _erase_door_notes(person: DeletedPerson, uow: UnitOfWork) -> None:
 CANVASSES = Feature(
     commands=(*handlers.COMMANDS, *roll_call.COMMANDS),
     queries=(*queries.QUERIES, *roll_call.QUERIES),
-    timers=(WhenDue("remind_of_roll_calls", reminders.remind_all),),
+    timers=(WhenDue("remind_of_roll_calls", reminders.remind_all, wakes_at=unreached.WHILE_ANY),),
     events=reported_homes.EVENTS,
     tables=(erased("canvass_target"), kept("canvass"), kept("canvass_part", why=NAMES_STAFF)),
     hooks=(

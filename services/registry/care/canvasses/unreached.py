@@ -42,6 +42,9 @@ class Unreached(NamedTuple):
         return self.since + ROLL_CALL_LIMIT
 
 
+WHILE_ANY = sa.select(sa.func.cell_now()).where(_BY_GRID.exists())
+
+
 def list_by_grid(connection: Connection, *, listed_after: datetime | None = None) -> list[Unreached]:
     """Return the unreached people of the running roll calls, whether or not their incidents have ended."""
     query = _BY_GRID if listed_after is None else _BY_GRID.where(listed_after < LISTED_AT)

@@ -18,7 +18,7 @@ WATCHES = Feature(
     events=handlers.EVENTS,
     timers=(
         Every("match_relatives", relatives.match_with_register, seconds=600.0, eager=True, first_only=True),
-        WhenDue("raise_alarms", handlers.raise_alarms),
+        WhenDue("raise_alarms", handlers.raise_alarms, wakes_at=handlers.NEXT_ALARM),
     ),
     hooks=(
         APPLY_EMERGENCY_CONTACT.attach(relatives.apply_emergency_contact),

@@ -2,6 +2,7 @@
 
 from uuid import UUID, uuid4
 
+import sqlalchemy as sa
 from msgspec.structs import replace
 
 from chassis.context import Context
@@ -32,6 +33,7 @@ from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
 
 _BATCH_SIZE = 200
 _alarm_at = commitments.c.alarm_at
+NEXT_ALARM = sa.select(sa.func.min(_alarm_at))
 _RUNNING = Commitments.select().where(_alarm_at.is_not(None)).with_for_update(skip_locked=True)
 _OF_PERSON = "WHERE person_id = %(person_id)s AND alarm_at IS NOT NULL FOR UPDATE"
 

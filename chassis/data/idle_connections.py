@@ -1,0 +1,36 @@
+"""Closes the connections that a pool no longer needs, since each is a process of PostgreSQL."""
+
+import threading
+import time
+from typing import Any
+
+import sqlalchemy as sa
+
+IDLE_S = 60.0
+
+
+class IdleConnections:
+    """Whenever a connection returns to an engine's pool, closes those that have lain there for a minute."""
+
+    def __init__(self, engine: sa.Engine) -> None:
+        self._returned_at: dict[Any, float] = {}
+        self._lock = threading.Lock()
+        sa.event.listen(engine, "checkin", self._on_return)
+        sa.event.listen(engine, "checkout", self._on_use)
+
+    def _on_return(self, connection: Any, _entry: object) -> None:
+        now = time.monotonic()
+        with self._lock:
+            for each in [each for each, at in self._returned_at.items() if now - at > IDLE_S]:
+                del self._returned_at[each]
+                each.close()
+            # A lost connection returns as None.
+            if connection is not None:
+                self._returned_at[connection] = now
+
+    def _on_use(self, connection: Any, _entry: object, _proxy: object) -> None:
+        with self._lock:
+            self._returned_at.pop(connection, None)
+        if connection.closed:
+            # The pool replaces it.
+            raise sa.exc.DisconnectionError
