@@ -12,11 +12,11 @@ from services.intake.incident.answers.answering import take_as_answer
 from services.intake.incident.answers.queries import add_answers
 from services.intake.incident.joining import attaching
 from services.intake.incident.joining import handlers as joining_handlers
+from services.intake.incident.models import incidents
 from services.intake.incident.needs import handlers as need_handlers
 from services.intake.incident.needs import queries as need_queries
 from services.intake.incident.needs import raising
 from services.intake.incident.overview import handlers as overview_handlers
-from services.intake.incident.repository import incidents
 from services.intake.incident.running import handlers as running_handlers
 from services.intake.incident.running.proposals import propose_all
 from services.intake.incident.running.resuming import resume_all

@@ -2,14 +2,19 @@
 
 import time
 from collections.abc import Callable
+from contextlib import nullcontext
+from datetime import UTC, datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
 import eventlet
 import pytest
+import sqlalchemy as sa
 
+from chassis.data.changes import Changes
 from chassis.entrypoints import timers
 from chassis.entrypoints.timers import AfterChangesTimer, EveryTimer
+from chassis.features import NO_DEADLINE
 
 HOURS_S = 8 * 3600.0
 TIMEOUT_S = 60.0
@@ -32,6 +37,7 @@ class Ticking:
 
     def __init__(self, *, seconds: float, kind: Any = EveryTimer, **options: Any) -> None:
         self.ticks: list[float] = []
+        self.error: object = None
         self.during: Callable[[], None] = lambda: None
         self.timer: Any = kind(seconds, **options)
         self.timer.container = SimpleNamespace(
@@ -44,7 +50,7 @@ class Ticking:
     def _tick(self) -> None:
         self.ticks.append(time.monotonic() - self.began)
         self.during()
-        self.timer.handle_result(None, None, None)
+        self.timer.handle_result(None, None, self.error)
 
     def wait_for(self, ticks: int) -> None:
         """Wait until there were so many."""
@@ -128,7 +134,12 @@ def test_a_timer_whose_condition_is_false_never_runs():
 
 @pytest.fixture
 def database_at_rest(monkeypatch):
-    database = SimpleNamespace(changed_at=time.monotonic() - HOURS_S)
+    """A database whose connection gives `answer` to every query."""
+    database = SimpleNamespace(changes=Changes(), answer=None, scalar=lambda _query: database.answer)
+    database.reading = lambda: nullcontext(database)
+    database.changes.handled_at -= HOURS_S
+    monkeypatch.setattr(timers, "cell_now", lambda _connection: datetime.now(UTC))
+    monkeypatch.setattr(timers, "MAX_REST_S", HOURS_S)
     monkeypatch.setattr(timers, "get_database", lambda _container: database)
     return database
 
@@ -138,16 +149,42 @@ def test_a_timer_rests_until_something_changes(database_at_rest):
     ticking.wait_for(1)
     eventlet.sleep(5 * TICK_S)
     assert len(ticking.ticks) == 1
-    database_at_rest.changed_at = time.monotonic()
+    database_at_rest.changes.note_message()
     ticking.wait_for(4)
     ticking.timer.stop()
     assert ticking.ticks[3] < timers.IDLE_INTERVAL_S
 
 
-@pytest.mark.usefixtures("database_at_rest")
-def test_a_resting_timer_still_looks_for_what_another_process_has_left(monkeypatch):
-    monkeypatch.setattr(timers, "IDLE_INTERVAL_S", 5 * TICK_S)
-    ticking = Ticking(seconds=TICK_S, kind=AfterChangesTimer)
+def test_a_resting_timer_runs_once_for_what_another_process_has_written(database_at_rest):
+    ticking = Ticking(seconds=TICK_S, wakes_at=NO_DEADLINE)
+    for runs, version in enumerate(("7:7:", "8:8:"), start=2):
+        ticking.wait_for(runs - 1)
+        database_at_rest.answer = version
+        for _ in range(5):
+            eventlet.sleep(2 * TICK_S)
+            database_at_rest.changes.look(database_at_rest)
+        ticking.wait_for(runs)
+        assert len(ticking.ticks) == runs
+    ticking.timer.stop()
+
+
+def test_a_resting_timer_wakes_at_its_deadline(database_at_rest):
+    database_at_rest.answer = deadline = datetime.now(UTC) + timedelta(seconds=20 * TICK_S)
+    ticking = Ticking(seconds=TICK_S, wakes_at=sa.text("the next deadline"))
+    ticking.wait_for(2)
+    ticking.timer.stop()
+    assert datetime.now(UTC) >= deadline
+
+
+@pytest.mark.parametrize("reason", ["a change during the run", "a failure", "the longest rest"])
+def test_a_timer_does_not_rest_on_what_may_be_undone(database_at_rest, monkeypatch, reason):
+    ticking = Ticking(seconds=TICK_S, wakes_at=NO_DEADLINE)
+    if reason == "a change during the run":
+        ticking.during = lambda: database_at_rest.changes.look(database_at_rest)
+    elif reason == "a failure":
+        ticking.error = (RuntimeError, RuntimeError(), None)
+    else:
+        monkeypatch.setattr(timers, "MAX_REST_S", 5 * TICK_S)
     ticking.wait_for(2)
     ticking.timer.stop()
 
@@ -168,7 +205,7 @@ def test_the_interval_grows_with_the_time_that_a_run_takes(took_s, interval_s):
 
 
 def test_a_timer_waits_longer_after_a_long_run(database_at_rest):
-    database_at_rest.changed_at = time.monotonic()
+    database_at_rest.changes.note_message()
     ticking = Ticking(seconds=TICK_S, kind=AfterChangesTimer, max_interval_s=10 * TICK_S)
     ticking.during = lambda: eventlet.sleep(TICK_S)
     ticking.wait_for(2)
