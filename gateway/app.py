@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime, timedelta
 from functools import lru_cache, partial
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import sqlalchemy as sa
 from flask import Flask
@@ -52,8 +52,7 @@ from gateway.http import errors
 from gateway.http.method_override import MethodOverride
 from gateway.http.request_log import RequestLog
 from gateway.http.security import SecurityHeaders
-from gateway.identity.provider import IdentityProvider
-from gateway.identity.settings import read_provider_settings
+from gateway.identity.settings import ProviderSettings, read_provider_settings
 from gateway.identity.ticket import Tickets
 from gateway.loading_page import with_loading_page
 from gateway.map_tiles import list_tile_origins, read_map_settings
@@ -77,6 +76,9 @@ from gateway.site.routes import site
 from gateway.speech.settings import read_speech_settings
 from gateway.thread_pool import ThreadPool
 from gateway.web_client import WebClient
+
+if TYPE_CHECKING:
+    from gateway.identity.provider import IdentityProvider
 
 _REFERENCE_TIMEOUT_S = 1.0
 _MAX_FORM_PARTS = 16
@@ -185,9 +187,7 @@ def install_services(
             storage=storage,
             links=Links(key),
             case_codes=CaseCodes(key),
-            provider=None
-            if provider is None
-            else IdentityProvider(provider, slots=max(1, settings.threads // 4)),
+            provider=None if provider is None else _create_provider(provider, threads=settings.threads),
             tickets=Tickets(key),
             places=places,
             place_names=place_names,
@@ -249,6 +249,12 @@ def _fetch_place_names(rpc: Rpc) -> PlaceNames | None:
             return None
         places += found
     return _index_places(tuple(places))
+
+
+def _create_provider(settings: ProviderSettings, *, threads: int) -> IdentityProvider:
+    from gateway.identity.provider import IdentityProvider  # noqa: PLC0415 - few districts need its libraries
+
+    return IdentityProvider(settings, slots=max(1, threads // 4))
 
 
 @lru_cache(maxsize=1)

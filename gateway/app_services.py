@@ -3,7 +3,7 @@
 import time
 from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
-from typing import Protocol, cast
+from typing import TYPE_CHECKING, Protocol, cast
 
 import msgspec
 from flask import Flask, current_app, g, request
@@ -32,7 +32,6 @@ from gateway.health import Health
 from gateway.holds import Holds
 from gateway.http.request_log import RequestLog
 from gateway.http.responses import PreparedResponse
-from gateway.identity.provider import IdentityProvider
 from gateway.identity.ticket import Tickets
 from gateway.media.links import Links
 from gateway.media.storage import Storage
@@ -43,6 +42,9 @@ from gateway.place_names import PlaceNames
 from gateway.restores import Restores
 from gateway.settings import GatewaySettings
 from gateway.thread_pool import ThreadPool
+
+if TYPE_CHECKING:
+    from gateway.identity.provider import IdentityProvider
 
 TIMEOUT_S = 5.0
 # For figures that read each case of up to a year, which takes seconds of CPU in a large district.

@@ -2,7 +2,7 @@
 
 import hmac
 from http import HTTPStatus
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 from flask import Response, after_this_request, request
@@ -18,13 +18,15 @@ from gateway.auth.sign_ins import SignInMethod
 from gateway.http.errors import wants_chinese
 from gateway.http.refusals import SignInExpired
 from gateway.http.responses import PREFIX, answer
-from gateway.identity.provider import IdentityProvider
 from gateway.identity.ticket import LIFETIME, Identity, Ticket
 from gateway.routes.registry.sessions import start_session
 from gateway.routes.registry.sign_ins import record_sign_in
 from gateway.routing.authentication import find_locked_session
 from gateway.routing.routes import Routes
 from gateway.schemas.bodies import ProviderAnswer
+
+if TYPE_CHECKING:
+    from gateway.identity.provider import IdentityProvider
 
 routes = Routes("identity", "Signing in through the district's identity provider (OpenID Connect).")
 
