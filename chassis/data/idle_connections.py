@@ -14,16 +14,18 @@ class IdleConnections:
 
     def __init__(self, engine: sa.Engine) -> None:
         self._returned_at: dict[Any, float] = {}
-        self._lock = threading.Lock()
+        # The garbage collector may return a connection at any moment.
+        self._lock = threading.RLock()
         sa.event.listen(engine, "checkin", self._on_return)
         sa.event.listen(engine, "checkout", self._on_use)
 
     def _on_return(self, connection: Any, _entry: object) -> None:
         now = time.monotonic()
         with self._lock:
-            for each in [each for each, at in self._returned_at.items() if now - at > IDLE_S]:
-                del self._returned_at[each]
-                each.close()
+            for each, at in self._returned_at.copy().items():
+                if now - at > IDLE_S:
+                    self._returned_at.pop(each, None)
+                    each.close()
             # A lost connection returns as None.
             if connection is not None:
                 self._returned_at[connection] = now
