@@ -2,10 +2,10 @@
 
 import time
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Protocol, cast
 
-import msgspec
 from flask import Flask, current_app, g, request
 
 from chassis.context import Context
@@ -77,7 +77,8 @@ class Rpc(Protocol):
         """Close the connection."""
 
 
-class AppServices(msgspec.Struct, frozen=True, kw_only=True):
+@dataclass(frozen=True, kw_only=True, slots=True)
+class AppServices:
     """The clients, repositories and caches that all routes of a process share."""
 
     settings: GatewaySettings

@@ -50,8 +50,8 @@ class _Vector(msgspec.Struct):
     result: list[_Series]
 
 
-class _Answer[T](msgspec.Struct):
-    data: T
+class _Answer(msgspec.Struct):
+    data: msgspec.Raw
 
 
 def fetch[T](url: str, path: str, kind: type[T], params: Mapping[str, str], *, timeout_s: float) -> T:
@@ -63,9 +63,9 @@ def fetch[T](url: str, path: str, kind: type[T], params: Mapping[str, str], *, t
         verify=os.environ.get("SSL_CERT_FILE") or True,
     )
     answer.raise_for_status()
+    data = msgspec.json.decode(answer.content, type=_Answer).data
     # Prometheus writes numbers as text.
-    found: _Answer[T] = msgspec.json.decode(answer.content, type=_Answer[kind], strict=False)  # type: ignore[valid-type]
-    return found.data
+    return msgspec.json.decode(data, type=kind, strict=False)
 
 
 def fetch_report(url: str, metrics: Iterable[str]) -> Report | None:

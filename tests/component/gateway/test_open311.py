@@ -4,7 +4,6 @@ from typing import Any
 from uuid import UUID
 from xml.etree import ElementTree as ET
 
-import msgspec
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -101,7 +100,7 @@ PLACES = {
 
 def change(cell: Cell, **services: Any) -> None:
     """Replace some of the objects that routes share."""
-    install(cell.app, msgspec.structs.replace(app_services_of(cell.app), **services))
+    install(cell.app, dataclasses.replace(app_services_of(cell.app), **services))
 
 
 @pytest.fixture
