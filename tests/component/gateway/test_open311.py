@@ -1,3 +1,4 @@
+import dataclasses
 import json
 from datetime import datetime, timedelta
 from typing import Any
