@@ -7,7 +7,7 @@ import pytest
 import requests
 
 from deploy.prometheus import targets
-from gateway.operations.prometheus import fetch_report
+from gateway.operations.prometheus import Report, fetch_report
 from gateway.operations.rules import read_rules
 from ops.cell import PROCESSES, Cell
 from ops.ports import is_listening
@@ -39,20 +39,20 @@ def test_prometheus_knows_every_process_and_every_alert(
         found: dict[str, Any] = answer.json()["data"] if answer.ok else {}
         return found
 
+    def report_with_alert() -> Report | None:
+        found = fetch_report(prometheus.get_url(cell), ["up"])
+        return found if found and found.alerts["ProcessDown"] else None
+
     try:
         assert eventually(lambda: told("targets").get("activeTargets"))
         managers = eventually(lambda: told("alertmanagers").get("activeAlertmanagers"))
         # No process runs, so the alert is pending after the first scrape and the next evaluation.
-        report = eventually(
-            lambda: fetch_report(prometheus.get_url(cell), ["up"]),
-            lambda report: report is not None and bool(report.alerts["ProcessDown"]),
-        )
+        report = eventually(report_with_alert, within_s=120, every_s=0.5)
         found = {each["labels"]["process"] for each in told("targets")["activeTargets"]}
     finally:
         started.stop()
     assert found == {*PROCESSES, targets.BROKER}
     assert [each["url"] for each in managers] == ["http://127.0.0.1:1/api/v2/alerts"]
-    assert report is not None
     assert report.alerts.keys() == read_rules().keys()
     assert report.alerts["ProcessDown"][0].labels["process"] in found
     assert {(each.name, each.value) for each in report.samples} == {("up", 0)}
