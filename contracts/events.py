@@ -13,6 +13,7 @@ ALL: tuple[type[Payload], ...] = (
     *registry.ALL,
     *intake.ALL,
     intake.AlarmJoined,
+    intake.CaseAmended,
     intake.WeekSummed,
     IncidentChanged,
     IncidentTold,

@@ -38,6 +38,7 @@ CHANNELS_PER_CONNECTION = 64
 # What open pages are told of. Nobody waits long for a change: what is older is read from the API.
 LIVE_STREAMS = (
     "intake.case.#",
+    "intake.record.#",
     "dispatch.work_order.#",
     "governance.decision.#",
     "notify.messages.#",

@@ -89,7 +89,8 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     `possible` marks a danger that is not certain. `submitter_id` is the resident who sent an application from
     home; its reporter is the applicant. `meaning` is the one that the category's code had when the case got
     it, and is absent for the first. `place_unconfirmed` marks a danger's place that nobody has stated.
-    `written` marks a written answer 书面答复, which needs no photo or check.
+    `written` marks a written answer 书面答复, which needs no photo or check, and `watch_alarm` the alarm of a
+    neighbour watch.
     """
 
     type: ClassVar[str]
@@ -108,6 +109,7 @@ class CaseEvent(msgspec.Struct, frozen=True, kw_only=True):
     submitter_id: UUID | UnsetType = UNSET
     meaning: int | UnsetType = UNSET
     place_unconfirmed: bool | UnsetType = UNSET
+    watch_alarm: bool | UnsetType = UNSET
     written: bool | UnsetType = UNSET
 
 
@@ -718,6 +720,23 @@ class AlarmJoined(msgspec.Struct, frozen=True, kw_only=True):
     commitment_id: UUID
     case_id: UUID
     unused_id: UUID
+
+
+class CaseAmended(msgspec.Struct, frozen=True, kw_only=True):
+    """A case has a note or a step that no service acts on, so the open pages of its readers refresh."""
+
+    type: ClassVar[str] = "intake.record.amended.v1"
+    case_id: UUID
+    community: str
+    grid: str
+    at: datetime
+    restriction: Restriction
+    lead: str | None = None
+    co_handlers: tuple[str, ...] = ()
+    reporter_id: UUID | None = None
+    submitter_id: UUID | None = None
+    place_unconfirmed: bool = False
+    watch_alarm: bool = False
 
 
 class WeekSummed(msgspec.Struct, frozen=True, kw_only=True):

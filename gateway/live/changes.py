@@ -31,6 +31,8 @@ class Change(msgspec.Struct, frozen=True, kw_only=True):
     lead: str | None = None
     co_handlers: tuple[str, ...] = ()
     restriction: Restriction
+    place_unconfirmed: bool = False
+    watch_alarm: bool = False
 
 
 class Decision(msgspec.Struct, frozen=True, kw_only=True):
@@ -117,13 +119,29 @@ def concerns(principal: Principal, change: News) -> bool:
         or (principal.has(*_COMMUNITY) and scope.get("community") == change.community)
         or (principal.has(Role.GRID_WORKER) and change.grid in principal.grids)
         or (principal.has(Role.DEPARTMENT) and scope.get("department") in _list_involved_departments(change))
-        or (change.community in principal.area and change.restriction.is_open_to_street)
+        or (change.community in principal.area and _is_open_to_street(change))
         # A change does not say whether its case is an earlier confidential one.
         or (
             principal.subject in map(str, (change.reporter_id, change.submitter_id))
             and principal.unconfirmed_since is None
         )
     )
+
+
+def may_be_withheld(principal: Principal, change: Change) -> bool:
+    """Return whether a recipient must not get a change's ids, because the case may be hidden from it.
+
+    A private case may not have been open to the session when its stream began. A change of an order does
+    not say whether its case is kept from a street that only oversees it.
+    """
+    if change.restriction.is_kept_from_family and not principal.may_open(change.case_id):
+        return True
+    is_overseer = bool(principal.area) and principal.department not in _list_involved_departments(change)
+    return is_overseer and change.order_id is not None
+
+
+def _is_open_to_street(change: Change) -> bool:
+    return change.restriction.is_open_to_street and not (change.place_unconfirmed or change.watch_alarm)
 
 
 def _list_involved_departments(change: Change) -> tuple[str | None, ...]:

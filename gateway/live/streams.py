@@ -1,8 +1,8 @@
 """Streams of server-sent events. One thread serves thousands of open pages.
 
 The gateway passes connections on after authentication, so that its threads do not wait. A stream costs
-little, but a page answers each event, and each break, by reading everything again. So neither thousands of
-residents' pages nor hundreds of desks are ever made to do that together (ADR 0099).
+little, but a page answers each event with requests, and a break by reading everything again. So neither
+thousands of residents' pages nor hundreds of desks are ever made to do that together (ADR 0099).
 """
 
 import heapq
@@ -20,7 +20,16 @@ from pathlib import Path
 import msgspec
 
 from chassis.principal import Principal
-from gateway.live.changes import AccountChange, AnyChange, Change, NewMessage, News, concerns, encode_change
+from gateway.live.changes import (
+    AccountChange,
+    AnyChange,
+    Change,
+    NewMessage,
+    News,
+    concerns,
+    encode_change,
+    may_be_withheld,
+)
 from gateway.live.open_streams import MAX_STREAMS, OpenStreams, Stream
 from gateway.live.pacing import AT_ONCE, DESKS_AT_ONCE, DESKS_PER_S, PAGES_PER_S, Pacer
 from gateway.live.recent import RecentChanges
@@ -208,7 +217,7 @@ class Streams:
             return
         if stream.is_resident and not isinstance(change, Change):
             self._phones.add(stream, encode_change(change))
-        elif isinstance(change, Change) and _may_be_withheld(change, stream.principal):
+        elif isinstance(change, Change) and may_be_withheld(stream.principal, change):
             self._send(stream, _READ_AGAIN)
         elif stream.is_resident or stream.is_responder or isinstance(change, NewMessage):
             self._send(stream, encode_change(change))
@@ -289,8 +298,3 @@ class Streams:
             self._open.remove(stream)
             self._selector.unregister(stream.connection)
             stream.connection.close()
-
-
-def _may_be_withheld(change: Change, principal: Principal) -> bool:
-    """Return whether a case is private, and was not open to the session when its stream began."""
-    return change.restriction.is_kept_from_family and not principal.may_open(change.case_id)

@@ -40,6 +40,7 @@ SILENT: dict[type[Payload], str] = {
     intake.CaseRedacted: "the department has its order already, and its open page shows the new text",
     intake.CaseCityDeadlineChanged: "the to-dos show it, and a reminder follows when it is near",
     intake.AlarmJoined: "the event of its case tells those who hold the alarm",
+    intake.CaseAmended: "open pages show it",
     intake.CaseSplit: "both cases are told of by their own steps",
     dispatch.WorkOrderSigned: "the reporter hears that the work has started from the case",
     dispatch.WorkOrderCompleted: "everybody hears of the result from the case",

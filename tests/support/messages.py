@@ -13,6 +13,7 @@ from chassis.data.engine import Database
 from chassis.principal import Principal
 from contracts import envelope
 from contracts.governance.events import DecisionMoved, MeetingChanged, TopicAdvanced
+from contracts.intake.events import CaseAmended
 from contracts.notify.events import MessagesStored
 
 _ids = count(1)
@@ -57,7 +58,13 @@ def sent(database: Database, *, to: str | None = None) -> list[envelope.CloudEve
     with database.reading() as connection:
         rows = connection.scalars(query, {"destination": destination}).all()
     events = [envelope.decode(bytes(row)) for row in rows]
-    left_out = (DecisionMoved.type, TopicAdvanced.type, MeetingChanged.type, MessagesStored.type)
+    left_out = (
+        DecisionMoved.type,
+        TopicAdvanced.type,
+        MeetingChanged.type,
+        MessagesStored.type,
+        CaseAmended.type,
+    )
     return [each for each in events if each.type not in left_out]
 
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { effectScope } from 'vue'
-import { requestEarly, useQuery } from '../src/api/query'
+import { requestEarly } from '../src/api/pageLoad'
+import { useQuery } from '../src/api/query'
 import { url } from '../src/api/routes'
 import HouseholdPicker from '../src/care/round/HouseholdPicker.vue'
 import AskPlace from '../src/case/steps/AskPlace.vue'

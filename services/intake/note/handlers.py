@@ -5,7 +5,7 @@ from chassis.processing.commands import command
 from contracts.intake.commands.notes import AddNote
 from contracts.intake.views.notes import NoteReceipt
 from services.intake.case.store.repository import OF_CASE, CaseStore
-from services.intake.case.store.saving import load_for_command
+from services.intake.case.store.saving import load_for_command, refresh_pages
 from services.intake.note import note
 from services.intake.note.repository import NoteJournal
 
@@ -20,6 +20,8 @@ def add_note(command: AddNote, uow: UnitOfWork) -> NoteReceipt:
         uow.store(CaseStore).put(case.case_id, updated)
         subject = str(case.case_id)
         uow.outbox.event(event, subject=subject, sequence=updated.emitted, ordering_key=subject)
+    else:
+        refresh_pages(case, uow, of_reporter=False)
     return NoteReceipt(note_id=written.note_id, case_id=case.case_id)
 
 

@@ -63,6 +63,25 @@ def test_a_street_is_not_told_of_a_case_that_it_may_not_read(limit: dict[str, bo
 
 
 @pytest.mark.parametrize(
+    ("facts", "gets_id"),
+    [
+        ({}, True),
+        ({"watch_alarm": True}, False),
+        ({"place_unconfirmed": True}, False),
+        ({"order_id": REPORTER}, False),
+    ],
+)
+def test_a_street_gets_no_id_of_what_may_be_an_alarm_or_at_an_unconfirmed_place(
+    pages: Pages, facts: dict[str, object], *, gets_id: bool
+) -> None:
+    street, handler = (
+        pages.connect(somebody("department", department=each, area="s01 c01")) for each in ("JD", "CGJ")
+    )
+    pages.tell(msgspec.structs.replace(CHANGE, **facts))
+    assert [str(CASE).encode() in each.recv(4096) for each in (street, handler)] == [gets_id, True]
+
+
+@pytest.mark.parametrize(
     ("principal", "told"),
     [
         (somebody("resident", community="c01"), True),

@@ -328,6 +328,9 @@ EVENTS = (
     *organisation.EVENTS,
     *INTAKE,
     _WEEK,
+    intake.CaseAmended(
+        **{name: _ORDER[name] for name in ("case_id", "community", "grid", "at", "restriction")}
+    ),
     intake.AlarmJoined(commitment_id=CASE, case_id=CASE, unused_id=CASE),
     incidents.CHANGED,
     incidents.HELP_REQUESTED,

@@ -1,5 +1,7 @@
 """A dispatcher sorts the reports that wait."""
 
+from urllib.parse import urlsplit
+
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -13,6 +15,9 @@ from tests.e2e.walking import DISPATCHER, Trail
 pytestmark = pytest.mark.extended
 
 QUESTION = "请问路灯在公交站的哪一侧？"
+QUIET_MS = 4000
+LISTS = ["/desks/dangers", "/desks/todos", "/desks/triage/search", "/messages"]
+ON_TIMERS = ("/incidents/proposals", "/incidents/public", "/sessions/current/lock")
 # Stands in for a busy disk: no tab can write until the returned function is called.
 BLOCK_STORAGE = """async () => {
   const result = request => new Promise(done => (request.onsuccess = () => done(request.result)))
@@ -69,6 +74,23 @@ def test_reports_are_sorted_by_keyboard_alone(district: District, sit_down: SitD
 
     assert [trail.case_when(each, "classified")["lead"] for each in (led, usual)] == ["ZJJ", "CGJ"]
     assert trail.case_when(unclear, "awaiting_reporter")["question"] == QUESTION
+
+
+def test_an_open_desk_reads_again_only_what_a_change_names(district: District, sit_down: SitDown) -> None:
+    trail, word = Trail(district), a_word()
+    case_id = trail.report(category=None, text=f"{word} 路灯不亮")
+    desk = sit_down(DISPATCHER, f"/desk#triage/q={word}")
+    open_report(desk, case_id).wait_for()
+    desk.wait_for_timeout(QUIET_MS)
+    asked: list[str] = []
+    desk.on("request", lambda request: asked.append(urlsplit(request.url).path.removeprefix("/api/v1")))
+
+    trail.report(category=None, text=f"{a_word()} 垃圾没人清")
+    desk.wait_for_timeout(QUIET_MS)
+    assert sorted(each for each in asked if each not in ON_TIMERS) == LISTS
+
+    trail.take(DISPATCHER, case_id, "notes", {"text": QUESTION})
+    desk.get_by_text(QUESTION).wait_for(timeout=WAIT_MS)
 
 
 def test_what_was_decided_before_the_page_was_closed_is_carried_out(

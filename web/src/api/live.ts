@@ -1,5 +1,6 @@
 import { signedOut } from './call'
-import { refreshAll } from './query'
+import { findOutdated, type Change } from './changes'
+import { openQueries, refreshTogether } from './query'
 import { href, url } from './routes'
 
 /** Events for one case arrive in bursts, and need only one refresh. */
@@ -18,8 +19,10 @@ const COCKPIT_REFRESH_MS = 60_000
 const JITTER_MS = 3000
 
 let eventSource: EventSource | null = null
-let refreshTimer: ReturnType<typeof setTimeout> | undefined
-let lastEventAt = 0
+/** The changes that the page may not show yet, with the times at which they arrived. */
+const changes = new Map<Change, number>()
+let debounceTimer: ReturnType<typeof setTimeout> | undefined
+let throttleTimer: ReturnType<typeof setTimeout> | undefined
 let pollTimer: ReturnType<typeof setTimeout> | undefined
 /** The interval until the next poll, as a multiple of the first. */
 let backoff = 1
@@ -27,30 +30,39 @@ let backoff = 1
 let notifyReconnected: (() => void) | undefined
 let overviewListener: ((event: MessageEvent<string>) => void) | null = null
 
-function scheduleRefresh(): void {
-  lastEventAt = Date.now()
-  refreshTimer ??= setTimeout(refresh, overviewListener ? COCKPIT_REFRESH_MS : DEBOUNCE_MS)
+/** Read again what a change names, once events pause or at the latest after the throttle's interval. */
+function scheduleRefresh(change: Change = {}): void {
+  changes.set(change, Date.now())
+  clearTimeout(debounceTimer)
+  debounceTimer = setTimeout(() => refresh(Infinity), overviewListener ? COCKPIT_REFRESH_MS : DEBOUNCE_MS)
+  // The responses may not reflect a very recent event, so that one is kept for the next refresh.
+  throttleTimer ??= setTimeout(
+    () => refresh(Date.now() - DEBOUNCE_MS),
+    overviewListener ? COCKPIT_REFRESH_MS : THROTTLE_MS,
+  )
 }
 
-function refresh(): void {
-  // The response may not reflect a very recent event, so refresh once more.
-  refreshTimer = Date.now() - lastEventAt < DEBOUNCE_MS ? setTimeout(refresh, THROTTLE_MS) : undefined
-  refreshAll()
+/** Read what the changes name, and forget those that arrived by `settledAt`. */
+function refresh(settledAt: number): void {
+  clearTimeout(throttleTimer)
+  throttleTimer = undefined
+  if (changes.size) refreshTogether(findOutdated([...openQueries], [...changes.keys()]))
+  for (const [change, at] of changes) if (at <= settledAt) changes.delete(change)
 }
 
 /** Refresh after a vote, hearing or topic changes, unless the page shows a different one. */
 function onDecisionChanged({ data }: MessageEvent<string>): void {
+  const change: Change = JSON.parse(data)
   const [, section, openId] = location.pathname.split('/')
   // An election's page shows its rounds, which have other ids.
-  if (section === 'desk' || section === 'elections' || !openId || openId === JSON.parse(data).decision_id)
-    setTimeout(scheduleRefresh, Math.random() * JITTER_MS)
+  if (section === 'desk' || section === 'elections' || !openId || openId === change.decision_id)
+    setTimeout(() => scheduleRefresh(change), Math.random() * JITTER_MS)
 }
 
 /** Send the district's live figures to a listener, or with null stop that. */
 export function setOverviewListener(listener: typeof overviewListener): void {
   overviewListener = listener
-  clearTimeout(refreshTimer)
-  refreshTimer = undefined
+  refresh(Infinity)
   reconnect()
 }
 
@@ -83,7 +95,7 @@ function reconnect(): void {
     mayHaveMissed = false
     notifyReconnected!()
   })
-  stream.onmessage = scheduleRefresh
+  stream.onmessage = ({ data }) => scheduleRefresh(JSON.parse(data))
   stream.onopen = () => {
     clearTimeout(pollTimer)
     backoff = 1

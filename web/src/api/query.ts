@@ -1,7 +1,7 @@
-import { nextTick, onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
-import { sleep } from '../lib/async'
-import { call, isLocked, Problem, Unreachable } from './call'
+import { onScopeDispose, shallowRef, watch, type ShallowRef } from 'vue'
+import { isLocked, Problem, Unreachable } from './call'
 import { loadCopy, dropCopy, isExpired, saveCopy, type Copy } from './copies'
+import { afterPageLoads, load, trackAsBlocking } from './pageLoad'
 import type { Answer, Target } from './routes'
 
 /** A query: the latest data of an API resource, and the means to reload it. */
@@ -16,12 +16,16 @@ export interface Query<Value> {
   refresh: () => Promise<void>
 }
 
-const refreshers = new Set<() => Promise<void>>()
-/** The requests that the page needs before it can show anything. */
-const blockingRequests = new Set<Promise<unknown>>()
-/** The longest that low-priority requests wait for the blocking ones. */
-const MAX_WAIT_MS = 1000
-const RENDER_MS = 100
+/** The requests of queries that are read together, by address. */
+type SharedRequests = Map<string, Promise<unknown>>
+
+/** A query that the page keeps current. */
+export interface OpenQuery extends Pick<Query<unknown>, 'data' | 'error'> {
+  address: () => string
+  read: (shared: SharedRequests) => Promise<void>
+}
+
+export const openQueries = new Set<OpenQuery>()
 /** Show the cached copy after this long: a weak connection can hang for half a minute. */
 const COPY_AFTER_MS = 4000
 /** The `error` of a query that shows its cached copy while the request is still running. */
@@ -41,36 +45,14 @@ interface QueryOptions<Address, Value> {
   canWait?: boolean
 }
 
-/** Wait until the page has loaded and rendered its main data. */
-export async function afterPageLoads(): Promise<void> {
-  await nextTick()
-  await Promise.race([Promise.allSettled(blockingRequests), sleep(MAX_WAIT_MS)])
-  await sleep(RENDER_MS)
-}
-
-function trackAsBlocking<Value>(request: Promise<Value>): Promise<Value> {
-  blockingRequests.add(request)
-  return request.finally(() => blockingRequests.delete(request))
-}
-
-const earlyRequests = new Map<string, Promise<unknown>>()
-
-/** Ask for public data before the page that shows it has loaded. The page's query takes the answer. */
-export function requestEarly(address: Target<'get'>): void {
-  const request = call(address)
-  request.catch(() => {})
-  earlyRequests.set(address, request)
-}
-
-/** Return the answer to an early request, once, or else ask now. */
-function load<Value>(address: string): Promise<Value> {
-  const early = earlyRequests.get(address) as Promise<Value> | undefined
-  earlyRequests.delete(address)
-  return early?.catch(() => call<Value>(address)) ?? call(address)
+/** Reload queries. Those that get the same address share one request. */
+export function refreshTogether(queries: Iterable<OpenQuery>): void {
+  const shared: SharedRequests = new Map()
+  for (const { read } of queries) void read(shared)
 }
 
 /** Reload all data of the current page. */
-export const refreshAll = (): void => refreshers.forEach(refresh => void refresh())
+export const refreshAll = (): void => refreshTogether(openQueries)
 
 /** Load an API resource and keep it current. Offline, it falls back to the device's copy, if there is one. */
 export const useQuery: <T extends Target<'get'>>(
@@ -114,7 +96,7 @@ export function useCustomQuery<Address extends string, Value>(
     error.value = cause
   }
 
-  async function refresh(): Promise<void> {
+  async function read(shared?: SharedRequests): Promise<void> {
     if (canWait) await afterPageLoads()
     if (canWait && isDisposed) return
     const current = address()
@@ -122,8 +104,9 @@ export function useCustomQuery<Address extends string, Value>(
     const askedAt = Date.now()
     const slowTimer = setTimeout(() => showCachedCopy(current, SLOW_NETWORK), COPY_AFTER_MS)
     try {
-      const request = canWait ? ask(current) : trackAsBlocking(ask(current))
-      const result = await request.finally(() => clearTimeout(slowTimer))
+      const request = (ask === load && (shared?.get(current) as Promise<Value>)) || ask(current)
+      if (ask === load) shared?.set(current, request)
+      const result = await (canWait ? request : trackAsBlocking(request)).finally(() => clearTimeout(slowTimer))
       if (current !== address() || requestId < lastResponseId) return
       lastResponseId = requestId
       set(result)
@@ -141,11 +124,13 @@ export function useCustomQuery<Address extends string, Value>(
     }
   }
 
-  if (!skipRefreshAll) refreshers.add(refresh)
+  const refresh = () => read()
+  const open = { address, data, error, read }
+  if (!skipRefreshAll) openQueries.add(open)
   else watch(isLocked, hasLocked => !hasLocked && error.value && void refresh())
   onScopeDispose(() => {
     isDisposed = true
-    refreshers.delete(refresh)
+    openQueries.delete(open)
   })
   watch(address, () => void refresh(), { immediate: true })
   return { data, at, error, refresh, set }

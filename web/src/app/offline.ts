@@ -1,7 +1,7 @@
 /** Downloads the day's work to the phones of field staff, and deletes old copies from every device. */
 import { watch } from 'vue'
 import { eraseExpiredCopies } from '../api/copies'
-import { afterPageLoads } from '../api/query'
+import { afterPageLoads } from '../api/pageLoad'
 import { wideScreen } from '../router/router'
 import { account, hasRole } from '../session/session'
 

@@ -1,5 +1,5 @@
 import { computed, type Component } from 'vue'
-import { requestEarly } from '../api/query'
+import { requestEarly } from '../api/pageLoad'
 import { url } from '../api/routes'
 import { deskFrame, hasDesk, id, lazyPage, pathSegments, wideScreen, type Page } from '../router/router'
 import { loadLocal } from '../storage/store'

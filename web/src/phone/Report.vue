@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
-import { afterPageLoads } from '../api/query'
+import { afterPageLoads } from '../api/pageLoad'
 import AppForm from '../forms/AppForm.vue'
 import { FieldErrors } from '../forms/form'
 import ActiveIncidents from '../incident/ActiveIncidents.vue'

@@ -1,7 +1,6 @@
 import { shallowRef, watch } from 'vue'
 import { callAs, callerId, endReason, isLocked, Problem, signedOut, isFinalRefusal } from '../api/call'
 import { api } from '../api/client'
-import { startLiveUpdates } from '../api/live'
 import { refreshAll } from '../api/query'
 import { url } from '../api/routes'
 import type { Account, CategoryView, PlaceView } from '../api/types'
@@ -154,7 +153,8 @@ export async function startSession(who: Account, { locked = false } = {}): Promi
   await saveLocal('account', who)
   void openOutbox(who.account_id)
   void refreshReferenceData()
-  if (!who.by_window_code && who.guest !== 'lookup_code') startLiveUpdates(refreshAccount)
+  if (!who.by_window_code && who.guest !== 'lookup_code')
+    import('../api/live').then(live => live.startLiveUpdates(refreshAccount), console.warn)
   // Protects the outbox from eviction. Firefox prompts for it, so it waits until sign-in.
   void navigator.storage?.persist?.()
 }

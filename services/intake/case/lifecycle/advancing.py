@@ -230,6 +230,7 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
         danger=case.danger.is_active and not is_routine,
         possible=(case.danger.is_active and not (is_routine or case.certain)) or UNSET,
         place_unconfirmed=case.is_place_unconfirmed or UNSET,
+        watch_alarm=case.is_watch_alarm or UNSET,
         restriction=case.restriction,
         meaning=UNSET if case.traits.meaning == 1 else case.traits.meaning,
         building=UNSET if case.confidential else case.place.building or UNSET,

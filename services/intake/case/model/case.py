@@ -359,6 +359,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return self.confidential_by is not None or self.is_complaint
 
     @property
+    def is_watch_alarm(self) -> bool:
+        """Whether the case is the alarm of a neighbour watch."""
+        return self.traits.serves(Purpose.WATCH_ALARM)
+
+    @property
     def access_scope(self) -> AccessScope:
         """The fields that authorization depends on."""
         return AccessScope(
@@ -370,7 +375,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
             submitter_id=self.report.submitter_id,
             departments=self.work.departments,
             is_call=self.report.reported_by is By.HOTLINE,
-            is_kept_from_street=self.is_place_unconfirmed or self.traits.serves(Purpose.WATCH_ALARM),
+            is_kept_from_street=self.is_place_unconfirmed or self.is_watch_alarm,
             restriction=self.restriction,
         )
 

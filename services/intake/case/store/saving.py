@@ -10,6 +10,8 @@ from chassis.data.unit_of_work import UnitOfWork
 from chassis.data.working_years import WorkingYears
 from chassis.local_time import to_local_day
 from chassis.refusal import NotFound
+from contracts.envelope import uuid7
+from contracts.intake.events import CaseAmended
 from contracts.intake.views.cases import CaseReceipt
 from contracts.registry.remits import RemitKind
 from contracts.vocabulary import Role, get_district_code
@@ -173,7 +175,29 @@ def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
         uow.outbox.event(event, subject=subject, sequence=sequence, ordering_key=subject)
     if outcome.events:
         uow.after_commit(partial(metrics.count_steps, outcome.events, outcome.waited_s))
+    # Dispatch has told the pages of its order's steps.
+    elif before is not None and any(not each.step.startswith("work_order.") for each in outcome.entries):
+        refresh_pages(case, uow, of_reporter=True)
     return case
+
+
+def refresh_pages(case: Case, uow: UnitOfWork, *, of_reporter: bool) -> None:
+    """Tell open pages of a change that has no event of its own."""
+    event = CaseAmended(
+        case_id=case.case_id,
+        community=case.place.community,
+        grid=case.place.grid,
+        at=uow.now,
+        restriction=case.restriction,
+        lead=case.work.lead,
+        co_handlers=case.work.co_handlers,
+        reporter_id=case.report.reporter_id if of_reporter else None,
+        submitter_id=case.report.submitter_id if of_reporter else None,
+        place_unconfirmed=case.is_place_unconfirmed,
+        watch_alarm=case.is_watch_alarm,
+    )
+    subject = str(uuid7())
+    uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
 
 
 def _note_vacancies(outcome: Outcome, _before: Case | None, uow: UnitOfWork) -> Outcome:

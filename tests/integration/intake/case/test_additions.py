@@ -10,7 +10,7 @@ from msgspec import UNSET
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.intake.commands.cases import AddEvidence, SplitCase, SupportCase
-from contracts.intake.events import CasePlaceCorrected
+from contracts.intake.events import CaseAmended, CasePlaceCorrected
 from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEvidence, ListNearbyCases
 from contracts.intake.views.cases import NearbyCase
 from contracts.vocabulary import Building, ChosenPlace, Evidence, MediaKind, Name, Point
@@ -38,6 +38,7 @@ from tests.integration.intake.district import (
 )
 from tests.integration.intake.running import Intake
 from tests.support.degrees import says_degrees
+from tests.support.messages import sent_of
 
 
 def test_files_that_follow_belong_to_the_case_and_stand_on_its_timeline(intake: Intake) -> None:
@@ -60,6 +61,8 @@ def test_files_that_follow_belong_to_the_case_and_stand_on_its_timeline(intake: 
         ("add_evidence", role, "1") for role in ("reporter", "grid_worker", "department")
     ]
     assert kinds(intake, case) == told
+    amended = [each for each in sent_of(intake.database, CaseAmended) if each["case_id"] == str(case.case_id)]
+    assert [each["reporter_id"] for each in amended] == [RESIDENT.subject] * 3
 
 
 def test_a_chosen_building_is_stored_and_found_by_its_name(intake: Intake) -> None:

@@ -1,10 +1,14 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { useQuery } from '../../api/query'
+import { MINUTE_MS, useNow } from '../../time/clock'
 import { t } from './words'
 
 // Tells the triage desk that automatic dispatch is on, or has stopped by itself.
 
-const setting = useQuery(() => '/automatic-dispatch', { canWait: true }).data
+const { data: setting, refresh } = useQuery(() => '/automatic-dispatch', { canWait: true })
+// No live change says that it has stopped.
+watch(useNow(MINUTE_MS), () => setting.value?.enabled && !document.hidden && void refresh())
 </script>
 
 <template>

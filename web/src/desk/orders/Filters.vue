@@ -2,7 +2,7 @@
 import { computed, defineAsyncComponent, ref, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { api } from '../../api/client'
-import { afterPageLoads } from '../../api/query'
+import { afterPageLoads } from '../../api/pageLoad'
 import { url } from '../../api/routes'
 import type { SavedFilter } from '../../api/types'
 import { communities, findStreet, readNames, streets } from '../../district/names'

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { Camera, FileText, List, MapPin, Phone } from '@lucide/vue'
 import { computed, defineAsyncComponent, nextTick, ref, type AsyncComponentLoader } from 'vue'
-import { afterPageLoads, useCustomQuery, useQuery } from '../../api/query'
+import { afterPageLoads } from '../../api/pageLoad'
+import { useCustomQuery, useQuery } from '../../api/query'
 import { api } from '../../api/client'
 import { url } from '../../api/routes'
 import Offices from '../../district/offices/Offices.vue'

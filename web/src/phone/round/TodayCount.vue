@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { afterPageLoads } from '../../api/query'
+import { afterPageLoads } from '../../api/pageLoad'
 import { prefetchDay } from '../prefetch'
 import { loadStoredLists } from './day/lists'
 import { useTasks } from './day/tasks'

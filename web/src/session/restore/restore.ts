@@ -1,7 +1,7 @@
 import { computed, shallowRef, watch } from 'vue'
 import { signedOut } from '../../api/call'
 import { api } from '../../api/client'
-import { afterPageLoads } from '../../api/query'
+import { afterPageLoads } from '../../api/pageLoad'
 import type { RestoreView } from '../../api/types'
 import { account } from '../session'
 

@@ -1,0 +1,62 @@
+/** Decides which of a page's queries a live change makes out of date. */
+import { isFinalRefusal } from './call'
+import type { OpenQuery } from './query'
+
+/** The ids that an event of `GET /changes` names. Without any, everything may have changed. */
+export interface Change {
+  case_id?: string
+  order_id?: string | null
+  decision_id?: string
+}
+
+/** What neither a case nor a decision changes, and what its page polls. */
+const INDEPENDENT = [
+  '/automatic-dispatch',
+  '/catalogue',
+  '/danger-rules',
+  '/decision-rules',
+  '/department/approvers',
+  '/department/colleagues',
+  '/directory',
+  '/duty-phones',
+  '/incidents/public',
+  '/me/contacts',
+  '/me/filters',
+  '/me/home',
+  '/me/notifications',
+  '/me/sessions',
+  '/public-categories',
+  '/reference/departments',
+  '/reference/places',
+  '/replies',
+  '/round/homes',
+  '/sessions/code-delivery',
+  '/topics/subjects',
+]
+const DECISIONS = /^\/(assemblies|consultations|elections|hearings|topics|votes|me\/(elections|votes))\b/
+/** Matches the address of a single case or order, or of a part of one, and captures its id. */
+const RECORD = /^\/(?:cases|nearby|orders|department\/orders)\/([\da-f-]{36})/
+const IDS = /[\da-f]{8}-[\da-f-]{27}/g
+
+const recordOf = ({ address }: OpenQuery): string | undefined => RECORD.exec(address())?.[1]
+
+/**
+ * Return the queries to read again: those that mention a changed id, all parts of a case or an order of which one part
+ * does, and the lists that what has changed may have entered. An unknown address counts as such a list.
+ */
+export function findOutdated(queries: readonly OpenQuery[], changes: readonly Change[]): readonly OpenQuery[] {
+  if (changes.some(each => !each.case_id && !each.decision_id)) return queries
+  const ids = new Set(changes.flatMap(each => [each.case_id, each.order_id, each.decision_id]))
+  const mentioning = queries.filter(({ address, data }) =>
+    `${address()} ${JSON.stringify(data.value)}`.match(IDS)?.some(id => ids.has(id)),
+  )
+  const records = new Set(mentioning.map(recordOf))
+  const hasDecision = changes.some(each => each.decision_id)
+  return queries.filter(query => {
+    const mayRecover = query.error.value && !isFinalRefusal(query.error.value)
+    if (mentioning.includes(query) || mayRecover) return true
+    if (recordOf(query)) return records.has(recordOf(query))
+    const path = query.address().split('?')[0]!
+    return !INDEPENDENT.includes(path) && (hasDecision || !DECISIONS.test(path))
+  })
+}
