@@ -1,4 +1,4 @@
-"""`./qiaotou bench --against REVISION`: closed loops on this checkout and on another one, in turn.
+"""`./qiaotou bench loops --against REVISION`: closed loops on this checkout and on another one, in turn.
 
 A machine's absolute figures vary with the hour and with its other load. The ratio of two consecutive turns
 stays comparable, even on a busy machine. Each checkout starts a new cell with its own commands, and only one
@@ -28,7 +28,7 @@ from tools.bench.measure import Figures, measure
 from tools.bench.participants import DEPARTMENT, Participants, sign_in_participants
 
 FOLDER = REPOSITORY / "var" / "bench-against"
-_WARM_UP = 150
+WARM_UP = 150
 # With one at a time, for each of four turns.
 _ALONE = 15
 # This one, the other, the other, this one: what drifts steadily affects both alike.
@@ -84,7 +84,6 @@ class Waits(msgspec.Struct, frozen=True, kw_only=True):
 class ComparisonReport(msgspec.Struct, frozen=True, kw_only=True):
     """All comparisons, and the latencies in an idle cell."""
 
-    revision: str
     reported: Waits
     answered: Waits
     comparisons: tuple[Comparison, ...]
@@ -97,7 +96,7 @@ class Side(NamedTuple):
     folder: Path
 
 
-class _Runner:
+class Runner:
     """Runs closed loops in a running cell."""
 
     def __init__(self, cell: Cell) -> None:
@@ -116,7 +115,6 @@ class _Runner:
             self.pids,
             loops=loops,
             in_flight=in_flight,
-            warm_up=0,
         )
 
     def run_alone(self, cases: int) -> alone.Waits:
@@ -127,24 +125,20 @@ class _Runner:
 def compare(revision: str, plan: Plan) -> ComparisonReport:
     """Measure both sides in turn. Raises: OperatorError."""
     sides = list_sides(revision)
-    with _run_cell(sides["this"]) as here, _run_cell(sides["other"]) as there:
-        runners = {"this": _Runner(here), "other": _Runner(there)}
+    with run_side(sides["this"]) as here, run_side(sides["other"]) as there:
+        runners = {"this": Runner(here), "other": Runner(there)}
         reported, answered = _measure_idle_latencies(runners)
         comparisons = tuple(_compare_at_concurrency(runners, each, plan) for each in plan.in_flight)
-        return ComparisonReport(
-            revision=revision, reported=reported, answered=answered, comparisons=comparisons
-        )
+        return ComparisonReport(reported=reported, answered=answered, comparisons=comparisons)
 
 
-def list_sides(revision: str) -> dict[str, Side]:
-    """Return this checkout and one of the revision. Raises: OperatorError."""
-    return {
-        "this": Side(REPOSITORY, FOLDER / "this"),
-        "other": Side(_ensure_checkout(revision), FOLDER / "other"),
-    }
+def list_sides(revision: str | None) -> dict[str, Side]:
+    """Return this checkout, and one of the revision if that is given. Raises: OperatorError."""
+    other = {"other": Side(_ensure_checkout(revision), FOLDER / "other")} if revision else {}
+    return {"this": Side(REPOSITORY, FOLDER / "this"), **other}
 
 
-def _measure_idle_latencies(runners: dict[str, _Runner]) -> tuple[Waits, Waits]:
+def _measure_idle_latencies(runners: dict[str, Runner]) -> tuple[Waits, Waits]:
     """Return the latency of a report, and the time from a case's result to its answer."""
     found: dict[str, list[alone.Waits]] = {name: [] for name in runners}
     for order in (*ORDER, *ORDER):
@@ -165,9 +159,9 @@ def _compute_percentile(part: float, found: list[float]) -> float:
     return sorted(found)[int(len(found) * part)]
 
 
-def _compare_at_concurrency(runners: dict[str, _Runner], in_flight: int, plan: Plan) -> Comparison:
+def _compare_at_concurrency(runners: dict[str, Runner], in_flight: int, plan: Plan) -> Comparison:
     for each in runners.values():
-        each.run(_WARM_UP, in_flight)
+        each.run(WARM_UP, in_flight)
     pairs = [
         Pair(**{name: runners[name].run(plan.loops, in_flight) for name in order})
         for order in islice(cycle(ORDER), plan.pairs)
@@ -207,11 +201,11 @@ def _run_git(*arguments: str, at: Path | None = None) -> str:
 
 
 @contextmanager
-def _run_cell(side: Side) -> Iterator[Cell]:
+def run_side(side: Side, *, prometheus: bool = False) -> Iterator[Cell]:
     """Run a new cell with its own checkout's commands, without sample cases."""
     remove_cell(side)
     try:
-        run_qiaotou(side, "up", "--detach", "--empty", "--cell", str(side.folder))
+        run_qiaotou(side, "up", "--detach", "--empty", "--cell", str(side.folder), prometheus=prometheus)
         yield Cell(side.folder)
     finally:
         remove_cell(side)
@@ -224,10 +218,10 @@ def remove_cell(side: Side) -> None:
         shutil.rmtree(side.folder)
 
 
-def run_qiaotou(side: Side, *arguments: str) -> str:
+def run_qiaotou(side: Side, *arguments: str, prometheus: bool = False) -> str:
     """Run a side's own `./qiaotou`, and return what it printed. Raises: OperatorError."""
     command = [str(side.checkout / "qiaotou"), *arguments]
-    environment = os.environ | {"QIAOTOU_PROMETHEUS": "off"}
+    environment = os.environ | ({} if prometheus else {"QIAOTOU_PROMETHEUS": "off"})
     done = subprocess.run(
         command, cwd=side.checkout, env=environment, capture_output=True, text=True, check=False
     )

@@ -1,4 +1,4 @@
-"""`./qiaotou bench --figures`: figures, rankings and the cases behind them, over a million cases.
+"""`./qiaotou bench figures bulletin`: figures, rankings and the cases behind them, and a month's bulletin.
 
 SQL statements create the cases, tallies and sums, because the projection would need an hour for a year of
 them. The measured queries are those of intake.
@@ -6,13 +6,16 @@ them. The measured queries are those of intake.
 
 import multiprocessing
 import time
+from collections import defaultdict
+from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
-from contextlib import closing
+from contextlib import closing, contextmanager
 from datetime import date, timedelta
+from functools import partial
+from itertools import chain
 from random import Random
 from typing import Any
 
-import msgspec
 import sqlalchemy as sa
 
 from chassis.context import Context
@@ -25,13 +28,18 @@ from contracts.intake.table import GetTablePage
 from contracts.vocabulary import Role
 from gateway.bulletin.document import write_document
 from gateway.bulletin.templates import BUILT_IN
+from ops.runtime.display import Display
+from ops.servers.servers import Servers
 from services.intake.bulletin.queries import get_bulletin
 from services.intake.figures import queries
 from services.intake.figures.formulas import Figure
 from services.intake.figures.tally import COUNTERS, Scope
 from services.intake.table.queries import get_table_page
+from tools.bench.benchmark import Options, Row, print_latencies, summarise_latency
+from tools.bench.cells import run_new_cell
 
 CASES, CONNECTIONS, SECONDS = 1_000_000, 8, 30.0
+BULLETIN_CASES, GOAL_BULLETIN_S = 100_000, 5.0
 BEGIN = date(2025, 1, 1)
 DAYS = 365
 # Loading a million cases takes minutes.
@@ -96,67 +104,49 @@ _GROUPS = {
 _TABLES = "cases, figure_case, figure_sum, figure_month, case_estate, recurring_problem"
 
 
-class FigureLatency(msgspec.Struct, frozen=True, kw_only=True):
-    """The response times of one kind of query, in milliseconds."""
-
-    kind: str
-    asked: int
-    p50_ms: float
-    p95_ms: float
-    p99_ms: float
-
-
-class FigureResults(msgspec.Struct, frozen=True, kw_only=True):
-    """The measured response times of intake's queries, and of a month's bulletin with its Word file."""
-
-    cases: int
-    connections: int
-    seconds: float
-    load_seconds: float
-    latencies: tuple[FigureLatency, ...]
-    worst_p95_ms: float
-    bulletin_facts_s: float
-    bulletin_s: float
-
-
-def measure(
-    url: str, *, cases: int, connections: int = CONNECTIONS, seconds: float = SECONDS
-) -> FigureResults:
-    """Fill intake's database, and query it from several processes at once."""
-    began = time.monotonic()
-    load(url, cases)
-    loaded = time.monotonic() - began
-    facts_s, bulletin_s = _time_bulletin(url)
-    spent: dict[str, list[float]] = {}
-    with ProcessPoolExecutor(connections, mp_context=multiprocessing.get_context("spawn")) as clients:
-        for found in clients.map(
-            _run_client, [url] * connections, range(connections), [seconds] * connections
-        ):
-            for kind, took in found:
-                spent.setdefault(kind, []).append(took)
-    latencies = tuple(_compute_percentiles(kind, sorted(spent[kind])) for kind in sorted(spent))
-    return FigureResults(
-        cases=cases,
-        connections=connections,
-        seconds=seconds,
-        load_seconds=round(loaded, 1),
-        latencies=latencies,
-        worst_p95_ms=max(each.p95_ms for each in latencies),
-        bulletin_facts_s=round(facts_s, 2),
-        bulletin_s=round(bulletin_s, 2),
+def run(options: Options) -> Iterator[Row]:
+    """Query intake's database from several processes at once."""
+    cases, spent = options.cases or CASES, defaultdict(list)
+    with (
+        _run_filled_cell(options.display, cases) as url,
+        ProcessPoolExecutor(CONNECTIONS, mp_context=multiprocessing.get_context("spawn")) as clients,
+    ):
+        for kind, took in chain.from_iterable(clients.map(partial(_run_client, url), range(CONNECTIONS))):
+            spent[kind].append(took)
+    latencies = [summarise_latency(kind, spent[kind]) for kind in sorted(spent)]
+    print_latencies(options.display, "Figures", latencies)
+    times = [each.p95_ms for each in latencies]
+    yield Row(
+        f"public figures over {cases:,} cases, from {CONNECTIONS} database connections without a pause",
+        f"p95 {min(times):.0f} to {max(times):.0f} ms",
     )
 
 
-def _time_bulletin(url: str) -> tuple[float, float]:
-    """Return the seconds until the last month's facts are read, and until its Word file is written."""
+def run_bulletin(options: Options) -> Iterator[Row]:
+    """Read the last month's facts, and write its Word file."""
+    cases = options.cases or BULLETIN_CASES
     month = GetBulletin(since=add_months(BEGIN, 11), until=add_months(BEGIN, 12))
-    with closing(Database(url, source="intake", pool_size=1)) as database:
+    with (
+        _run_filled_cell(options.display, cases) as url,
+        closing(Database(url, source="intake", pool_size=1)) as database,
+    ):
         began = time.perf_counter()
         found = get_bulletin(database, _INSPECTOR, month)
-        read = time.perf_counter()
+        write_document(found, BUILT_IN.read_bytes())
+        seconds = time.perf_counter() - began
     assert found.estates and found.problems and found.overdue.rows, "no section may be left out"  # noqa: PT018
-    write_document(found, BUILT_IN.read_bytes())
-    return read - began, time.perf_counter() - began
+    measures = f"a month's bulletin with its Word file, of {cases:,} cases in the year"
+    yield Row(measures, f"{seconds:.1f} s", seconds > GOAL_BULLETIN_S)
+
+
+@contextmanager
+def _run_filled_cell(display: Display, cases: int) -> Iterator[str]:
+    """Yield the URL of intake's database."""
+    with run_new_cell("figures", display) as cell:
+        url = Servers(cell).databases.url("intake")
+        with display.stage(f"{cases:,} cases are written"):
+            load(url, cases)
+        yield url
 
 
 def load(url: str, cases: int) -> None:
@@ -169,7 +159,7 @@ def load(url: str, cases: int) -> None:
         given = {"cases": cases, "begin": BEGIN.isoformat(), "days": DAYS}
         connection.execute(sa.text(_CASES), given)
         connection.execute(sa.text(_TALLIES.format(counters=counters, values=values)))
-        for statement in (*list_summing_statements(), *_GROUPINGS):
+        for statement in (*_list_summing_statements(), *_GROUPINGS):
             connection.execute(sa.text(statement))
     with (
         closing(Database(url, timeout_s=_TIMEOUT_S)) as fresh,
@@ -178,16 +168,16 @@ def load(url: str, cases: int) -> None:
         connection.execute(sa.text(f"VACUUM (ANALYZE) {_TABLES}"))
 
 
-def list_summing_statements() -> list[str]:
+def _list_summing_statements() -> list[str]:
     """Return the statements that fill the empty tables of sums from the tallies of the cases."""
     names = {"counters": ", ".join(COUNTERS), "sums": ", ".join(f"sum({name})" for name in COUNTERS)}
     days = [_SUMS.format(scope=scope.value, group=group, **names) for scope, group in _GROUPS.items()]
     return [*days, _MONTHS.format(**names)]
 
 
-def _run_client(url: str, seed: int, seconds: float) -> list[tuple[str, float]]:
+def _run_client(url: str, seed: int) -> list[tuple[str, float]]:
     random, database, spent = Random(seed), Database(url, source="intake", pool_size=1), []
-    until = time.monotonic() + seconds
+    until = time.monotonic() + SECONDS
     with closing(database):
         while time.monotonic() < until:
             kind, ask = random.choice(_QUESTIONS)
@@ -228,10 +218,3 @@ _QUESTIONS: tuple[tuple[str, Any], ...] = (
     ("ranking", _query_ranking),
     ("cases behind a figure", _query_figure_cases),
 )
-
-
-def _compute_percentiles(kind: str, ordered: list[float]) -> FigureLatency:
-    def at(share: float) -> float:
-        return round(ordered[min(len(ordered) - 1, int(len(ordered) * share))] * 1000, 1)
-
-    return FigureLatency(kind=kind, asked=len(ordered), p50_ms=at(0.5), p95_ms=at(0.95), p99_ms=at(0.99))

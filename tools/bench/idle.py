@@ -1,52 +1,59 @@
-"""`python -m tools.bench.idle`: measures the CPU time and memory of idle cells, side by side."""
+"""`./qiaotou bench idle`: measures the CPU time and memory of idle cells, side by side."""
 
 import time
-from pathlib import Path
+from collections.abc import Iterator, Mapping
+from contextlib import ExitStack
 
-import click
 import psutil
-from rich.console import Console
-from rich.table import Table
 
-from ops.cell import DEFAULT_FOLDER, Cell
+from ops.cell import Cell
 from ops.runtime.supervision import Supervisor
-from tools.bench import cpu
+from tools.bench import against, cpu
+from tools.bench.benchmark import Options, Row, print_by_process
 
 _MIB = 2**20
-_AT_REST_AFTER_S = 20.0
+_AT_REST_AFTER_S, _SECONDS = 20.0, 60.0
 _ALL, _SUPERVISOR = "all", "supervisor"
 
+type ByProcess = dict[str, float]
 
-@click.command()
-@click.option(
-    "--cell",
-    "folders",
-    multiple=True,
-    default=[DEFAULT_FOLDER],
-    type=click.Path(path_type=Path),
-    help="Its folder; give several to compare them.",
-)
-@click.option("--seconds", default=60.0, help="How long to measure.")
-def main(folders: tuple[Path, ...], seconds: float) -> None:
-    """Measure every process of running cells."""
-    cells = [_list_pids(Cell(each)) for each in folders]
+
+def run(options: Options) -> Iterator[Row]:
+    """Measure the given cells, or else a new one of each checkout. Ratios are of the first to the others."""
+    with ExitStack() as stack, options.display.stage("Nobody has used the cell for a minute"):
+        cells = {each.name: Cell(each) for each in options.cells} or {
+            options.against if name == "other" else name: stack.enter_context(
+                against.run_side(side, prometheus=True)
+            )
+            for name, side in against.list_sides(options.against).items()
+        }
+        spent, held = _measure({str(name): _list_pids(cell) for name, cell in cells.items()})
+    print_by_process(options.display, "CPU ms a second", spent)
+    print_by_process(options.display, "MB", held)
+    first, *others = spent
+    cpu_ms, mb = spent[first][_ALL], held[first][_ALL]
+    ratios = (
+        f": {cpu_ms / spent[each][_ALL]:.2f} and {mb / held[each][_ALL]:.2f} times {each}" for each in others
+    )
+    yield Row(
+        "CPU and memory of a cell that nobody uses", f"{cpu_ms:.0f} ms a second; {mb:.0f} MB{''.join(ratios)}"
+    )
+
+
+def _measure(cells: Mapping[str, dict[str, int]]) -> tuple[dict[str, ByProcess], dict[str, ByProcess]]:
+    """Return each cell's CPU milliseconds a second, and its megabytes."""
     # Timers slow down some time after the last change.
     time.sleep(_AT_REST_AFTER_S)
-    before = [cpu.measure_seconds(pids) for pids in cells]
-    time.sleep(seconds)
-    after = [cpu.measure_seconds(pids) for pids in cells]
-    columns = {}
-    for folder, pids, first, last in zip(folders, cells, before, after, strict=True):
-        columns[f"{folder.name}\nCPU ms a second"] = {
-            name: 1000 * (last[name] - first[name]) / seconds for name in pids
-        }
-        columns[f"{folder.name}\nMB"] = {name: _measure_memory(pid) / _MIB for name, pid in pids.items()}
-    for column in columns.values():
+    before = {cell: cpu.measure_seconds(pids) for cell, pids in cells.items()}
+    time.sleep(_SECONDS)
+    after = {cell: cpu.measure_seconds(pids) for cell, pids in cells.items()}
+    spent, held = {}, {}
+    for cell, pids in cells.items():
+        spent[cell] = {name: 1000 * (after[cell][name] - before[cell][name]) / _SECONDS for name in pids}
+        held[cell] = {name: _measure_memory(pid) / _MIB for name, pid in pids.items()}
+    for column in (*spent.values(), *held.values()):
         column[_SUPERVISOR] = column[_ALL] - sum(value for name, value in column.items() if name != _ALL)
-    table = Table("process", *columns)
-    for name in (*sorted({name for pids in cells for name in pids} - {_ALL}), _SUPERVISOR, _ALL):
-        table.add_row(name, *(f"{column.get(name, 0):.1f}" for column in columns.values()))
-    Console(highlight=False).print(table)
+    return spent, held
 
 
 def _list_pids(cell: Cell) -> dict[str, int]:
@@ -59,7 +66,3 @@ def _measure_memory(pid: int) -> int:
     """Return the memory of a process and its children; shared memory is divided between them."""
     root = psutil.Process(pid)
     return sum(each.memory_full_info().pss for each in (root, *root.children(recursive=True)))
-
-
-if __name__ == "__main__":
-    main()

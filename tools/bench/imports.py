@@ -1,12 +1,11 @@
-"""`./qiaotou bench --roster`: an operator checks and imports a roster by address, while others sign in.
+"""`./qiaotou bench roster`: an operator checks and imports a roster by address, while others sign in.
 
 A roster of a tenth of the rows comes first, to show how the CPU time grows with the file. The long one
 is then undone, which must take no longer than importing it, without its check, did.
 """
 
-import sys
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from threading import Event
@@ -16,12 +15,14 @@ import msgspec
 
 from demo.http_client import Client
 from ops.cell import Cell
+from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.runtime.display import Display
 from ops.runtime.status import list_components
 from services.registry.demo import OPERATOR, PASSWORD
 from services.registry.residents.imports.job import MAX_ROWS
 from tools.bench import cpu
+from tools.bench.benchmark import Options, Row
+from tools.bench.cells import run_new_cell
 from tools.bench.generated.roster import make_roster
 
 PERSONS = 20_000
@@ -92,23 +93,16 @@ def measure(cell: Cell, persons: int) -> RosterFigures:
     )
 
 
-def show(figures: RosterFigures) -> None:
-    """Print the figures beside their goals."""
-    rows = [
-        (f"{each.persons:,}", f"{each.seconds:.1f}", f"{each.cpu_s:.1f}", remark)
-        for each, remark in (
-            (figures.short, ""),
-            (figures.long, f"{figures.growth:.1f} times the CPU (goal: {GOAL_GROWTH:.0f})"),
-            (
-                figures.with_sign_ins,
-                f"slowest sign-in {figures.slowest_sign_in_s:.2f} s (goal: {GOAL_SIGN_IN_S:.0f})",
-            ),
-        )
-    ]
-    remark = f"undone in {figures.undo_ratio:.2f} of the import's own time (goal: {GOAL_UNDO_RATIO:.0f})"
-    rows.append((f"{figures.long.persons:,}", f"{figures.undo_s:.1f}", "", remark))
-    Display().table(
-        f"Checked and imported (goal: {GOAL_S:.0f} s for {PERSONS:,})", ("persons", "s", "CPU s", ""), rows
+def run(options: Options) -> Iterator[Row]:
+    """Measure the imports in a new cell."""
+    with run_new_cell("roster", options.display) as cell, options.display.stage("Rosters are imported"):
+        found = measure(cell, options.persons or PERSONS)
+    yield Row(
+        f"a roster of {found.long.persons:,} persons in new flats, checked and imported",
+        f"{found.long.seconds:.1f} s, {found.long.cpu_s:.1f} s of CPU, "
+        f"{found.growth:.1f} times that of a tenth; slowest sign-in {found.slowest_sign_in_s:.1f} s; "
+        f"undone in {found.undo_ratio:.2f} of the import's time",
+        not found.meets_goals,
     )
 
 
@@ -163,7 +157,7 @@ def _undo(cell: Cell, done: Import) -> float:
                 time.sleep(_LOOK_S)
             removed += undo["counts"]["removed"] if undo["counts"] else 0
     if removed != done.persons:
-        sys.exit(f"{removed} of {done.persons} persons were removed")
+        raise OperatorError(f"{removed} of {done.persons} persons were removed")
     return time.monotonic() - begun
 
 
@@ -186,5 +180,7 @@ def _run_job(client: Client, content: bytes, persons: int, *, dry_run: str) -> s
     while (view := client.get(f"{_JOBS}/{job['import_id']}"))["state"] in {"queued", "checking", "writing"}:
         time.sleep(_LOOK_S)
     if view["new"] != persons or view["new_places"]["homes"] != (persons + 1) // 2:
-        sys.exit(f"{view['new']} of {persons} persons are new: {view['state']}, {view['faults'][:3]}")
+        raise OperatorError(
+            f"{view['new']} of {persons} persons are new: {view['state']}, {view['faults'][:3]}"
+        )
     return str(job["import_id"])

@@ -23,9 +23,8 @@ _MAX_REPEATS_PER_S = 10
 
 @dataclass
 class Tally:
-    """The start and end of each loop (monotonic seconds, by case id), and all errors."""
+    """The end of each loop (monotonic seconds, by case id), and all errors."""
 
-    began: dict[str, float] = field(default_factory=dict)
     ended: dict[str, float] = field(default_factory=dict)
     errors: list[str] = field(default_factory=list)
 
@@ -133,9 +132,7 @@ class Loops:
                 self._tasks.put(lambda client, case=case: self._check_result(client, case))  # type: ignore[misc]
 
     def _report_case(self, client: Client, grid: str) -> None:
-        began = time.monotonic()
-        receipt = steps.report(client, self._participants, grid)
-        self.tally.began[receipt["case_id"]] = began
+        steps.report(client, self._participants, grid)
 
     def _on_order_offered(self, order: dict[str, Any]) -> None:
         # An order may be delivered twice, e.g. after a lost connection, but has one result.

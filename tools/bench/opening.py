@@ -1,4 +1,4 @@
-"""`./qiaotou bench --against REVISION --opening`: how soon a new demo opens, here and on another checkout.
+"""`./qiaotou bench opening`: how soon a new demo opens, here and perhaps on another checkout.
 
 The time runs from the start of `up`, with its packages installed, until browsers are let in.
 """
@@ -6,6 +6,7 @@ The time runs from the start of `up`, with its packages installed, until browser
 import os
 import subprocess
 import time
+from collections.abc import Iterator
 from itertools import cycle, islice
 from statistics import median
 
@@ -15,7 +16,8 @@ from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.program import find_processes
 from tools.bench import cpu
-from tools.bench.against import ORDER, Side, list_sides, remove_cell, run_qiaotou
+from tools.bench.against import ORDER, Side, list_sides, remove_cell, run_side
+from tools.bench.benchmark import Options, Row
 
 PAIRS, SMOKE_PAIRS = 4, 1
 _PAUSE_S = 0.1
@@ -28,31 +30,29 @@ class Opening(msgspec.Struct, frozen=True, kw_only=True):
     cpu_s: float
 
 
-class OpeningReport(msgspec.Struct, frozen=True, kw_only=True):
-    """The starts on this checkout and on the other, in pairs, and the medians of their ratios."""
-
-    revision: str
-    pairs: tuple[tuple[Opening, Opening], ...]
-    time_ratio: float
-    cpu_ratio: float
-
-
-def compare(revision: str, *, pairs: int) -> OpeningReport:
-    """Start a new demo on both sides in turn. Raises: OperatorError."""
-    sides = list_sides(revision)
-    for side in sides.values():
-        # Installs its packages, and compiles what a start imports.
-        remove_cell(side)
-        run_qiaotou(side, "up", "--detach", "--empty", "--cell", str(side.folder))
-        remove_cell(side)
-    turns = [{name: measure(sides[name]) for name in order} for order in islice(cycle(ORDER), pairs)]
-    found = tuple((each["this"], each["other"]) for each in turns)
-    return OpeningReport(
-        revision=revision,
-        pairs=found,
-        time_ratio=round(median(this.seconds / other.seconds for this, other in found), 2),
-        cpu_ratio=round(median(this.cpu_s / other.cpu_s for this, other in found), 2),
+def run(options: Options) -> Iterator[Row]:
+    """Start new demos, on both checkouts in turn if there are two. Raises: OperatorError."""
+    sides = list_sides(options.against)
+    found: dict[str, list[Opening]] = {name: [] for name in sides}
+    with options.display.stage("New demos have opened"):
+        for side in sides.values():
+            # Installs its packages, and compiles what a start imports.
+            with run_side(side):
+                pass
+        for order in islice(cycle(ORDER), SMOKE_PAIRS if options.smoke else PAIRS):
+            for name in filter(sides.__contains__, order):
+                found[name].append(measure(sides[name]))
+    seconds, cpu_s = (
+        median(each.seconds for each in found["this"]),
+        median(each.cpu_s for each in found["this"]),
     )
+    result = f"{seconds:.0f} s, {cpu_s:.0f} s of CPU"
+    if options.against:
+        pairs = list(zip(found["this"], found["other"], strict=True))
+        time_ratio = median(this.seconds / other.seconds for this, other in pairs)
+        cpu_ratio = median(this.cpu_s / other.cpu_s for this, other in pairs)
+        result += f": {time_ratio:.2f} and {cpu_ratio:.2f} times {options.against}"
+    yield Row("a new demo, until it lets browsers in", result)
 
 
 def measure(side: Side) -> Opening:

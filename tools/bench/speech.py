@@ -13,14 +13,12 @@ import click
 
 from demo.http_client import Client
 from gateway.speech.settings import MODEL, URL
-from ops.cell import REPOSITORY, Cell
+from ops.cell import Cell
 from ops.ports import LOOPBACK
 from ops.runtime.display import Display
-from ops.runtime.startup import delete_data
 from services.registry.demo import PASSWORD, RESIDENT
-from tools.bench.cells import run_cell
+from tools.bench.cells import run_new_cell
 
-FOLDER = REPOSITORY / "var" / "bench-speech"
 _GRID, _POLL_S = "c02-g02", 0.25
 
 
@@ -42,10 +40,9 @@ def main(server: str, model: str, wait: int, folder: Path) -> None:
     with (folder / "transcripts.csv").open(encoding="utf-8-sig", newline="") as file:
         rows = list(csv.DictReader(file))
     os.environ.update({URL: server, MODEL: model})
-    delete_data(Cell(FOLDER))
-    cell, display = Cell(FOLDER), Display()
+    display = Display()
     with (
-        run_cell(cell, display),
+        run_new_cell("speech", display) as cell,
         closing(_sign_in(cell, RESIDENT)) as resident,
         closing(_sign_in(cell, "dispatcher")) as dispatcher,
         display.stage(f"{len(rows)} clips are reported"),

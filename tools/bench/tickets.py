@@ -1,10 +1,10 @@
-"""`./qiaotou bench --tickets`: the hotline checks and imports the city's tickets, while others report.
+"""`./qiaotou bench tickets`: the hotline checks and imports the city's tickets, while others report.
 
 A file of a tenth of the rows comes first, to show how the cost grows with the file.
 """
 
-import sys
 import time
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from datetime import UTC, datetime
@@ -15,11 +15,13 @@ import msgspec
 from chassis.local_time import to_local_day
 from demo.http_client import Client
 from ops.cell import Cell
+from ops.errors import OperatorError
 from ops.ports import LOOPBACK
-from ops.runtime.display import Display
 from ops.runtime.status import list_components
 from services.registry.demo import HOME_GRID, PASSWORD
 from tools.bench import cpu
+from tools.bench.benchmark import Options, Row
+from tools.bench.cells import run_new_cell
 from tools.bench.generated.tickets import make_tickets, make_workbook
 
 TICKETS, GOAL_GROWTH, GOAL_REPORT_S = 2_000, 12.0, 2.0
@@ -67,17 +69,16 @@ def measure(cell: Cell) -> TicketFigures:
     return TicketFigures(short=short, long=long, slowest_report_s=slowest.result())
 
 
-def show(figures: TicketFigures) -> None:
-    """Print the figures beside their goals."""
-    remark = (
-        f"{figures.growth:.1f} times the CPU (goal: {GOAL_GROWTH:.0f}); "
-        f"slowest report {figures.slowest_report_s:.2f} s (goal: {GOAL_REPORT_S:.0f})"
+def run(options: Options) -> Iterator[Row]:
+    """Measure the imports in a new cell."""
+    with run_new_cell("tickets", options.display) as cell, options.display.stage("Tickets are imported"):
+        found = measure(cell)
+    yield Row(
+        f"{found.long.tickets:,} of the city's tickets, checked and imported",
+        f"{found.long.seconds:.1f} s, {found.long.cpu_s:.1f} s of CPU, "
+        f"{found.growth:.1f} times that of a tenth; slowest report {found.slowest_report_s:.1f} s",
+        not found.meets_goals,
     )
-    rows = [
-        (f"{each.tickets:,}", f"{each.seconds:.1f}", f"{each.cpu_s:.1f}", words)
-        for each, words in ((figures.short, ""), (figures.long, remark))
-    ]
-    Display().table("Checked and imported", ("tickets", "s", "CPU s", ""), rows)
 
 
 def _sign_in(cell: Cell) -> closing[Client]:
@@ -111,5 +112,5 @@ def _import(cell: Cell, tickets: int, *, prefix: str) -> Import:
             imported, left = imported + report["new"], report["left"]
         seconds, after = time.monotonic() - begun, cpu.measure_seconds(pids)
     if imported != tickets:
-        sys.exit(f"{imported} of {tickets} tickets went in: {report['faults'][:3]}")
+        raise OperatorError(f"{imported} of {tickets} tickets went in: {report['faults'][:3]}")
     return Import(tickets=tickets, seconds=seconds, cpu_s=sum(after[name] - before[name] for name in pids))

@@ -1,4 +1,4 @@
-"""`./qiaotou bench --vote`: each household of an estate casts one secret ballot over HTTP.
+"""`./qiaotou bench vote`: each household of an estate casts one secret ballot over HTTP.
 
 There is background load: cockpits are open, and a case is reported every second.
 
@@ -7,17 +7,15 @@ measurement, because signing in with an SMS code is not part of voting.
 """
 
 import secrets
-import statistics
 import threading
 import time
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from queue import Empty, SimpleQueue
 from typing import Any, NamedTuple
 from uuid import UUID, uuid4
 
-import msgspec
 import sqlalchemy as sa
 
 from chassis.data.engine import Database
@@ -26,10 +24,14 @@ from gateway.answers import Account
 from gateway.auth.repository import SqlSessions
 from gateway.auth.sessions import STAFF, Sessions
 from ops.cell import Cell
+from ops.errors import OperatorError
 from ops.ports import LOOPBACK
+from ops.runtime.status import list_components
 from ops.servers.servers import Servers
 from services.registry.demo import PASSWORD
 from tools.bench import cockpits
+from tools.bench.benchmark import Options, Row, print_by_process, summarise_latency
+from tools.bench.cells import run_new_cell
 from tools.bench.cpu import measure_seconds
 
 COMMUNITY = "c02"
@@ -51,21 +53,6 @@ class Voter(NamedTuple):
 
     entitlement_id: UUID
     tokens: tuple[str, ...]
-
-
-class VoteFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """The measured figures of a vote; times in milliseconds for one ballot over HTTP."""
-
-    households: int
-    counted: int
-    connections: int
-    cockpits: int
-    seconds: float
-    votes_per_s: float
-    p50_ms: float
-    p99_ms: float
-    cpu_ms_per_vote: dict[str, float]
-    errors: tuple[str, ...]
 
 
 class Committee:
@@ -136,10 +123,14 @@ def make_ballot(voter: Voter, choice: str = "yes") -> dict[str, Any]:
     }
 
 
-def measure(cell: Cell, pids: Mapping[str, int]) -> VoteFigures:
+def run(options: Options) -> Iterator[Row]:
     """Let every household of an estate vote once, and measure it."""
-    port = cell.ports["gateway"]
-    with closing(Committee(port)) as committee:
+    with (
+        run_new_cell("vote", options.display) as cell,
+        closing(Committee(cell.ports["gateway"])) as committee,
+    ):
+        port = cell.ports["gateway"]
+        pids = {each.name: each.pid for each in list_components(cell) if each.pid}
         committee.open(lasts=timedelta(hours=1))
         everybody = sign_in_voters(cell, committee.vote_id)
         BallotLoad(port, committee.path, everybody[:WARM_UP]).run()
@@ -149,20 +140,17 @@ def measure(cell: Cell, pids: Mapping[str, int]) -> VoteFigures:
             took = load.run()
         after = measure_seconds(pids)
         counted = committee.view()["participated"]
-    times = sorted(load.times_ms) or [0.0]
-    number = max(1, len(load.times_ms))
-    spent = {name: round((after[name] - before[name]) * 1000 / number, 2) for name in after}
-    return VoteFigures(
-        households=len(everybody),
-        counted=counted,
-        connections=CONNECTIONS,
-        cockpits=COCKPITS,
-        seconds=round(took, 2),
-        votes_per_s=round(len(load.times_ms) / took, 1),
-        p50_ms=round(statistics.median(times), 1),
-        p99_ms=round(times[int(len(times) * 0.99)], 1),
-        cpu_ms_per_vote={**spent, "total": round(sum(spent.values()), 2)},
-        errors=tuple(load.errors[:3]),
+    if counted != len(everybody):
+        raise OperatorError(f"{counted} of {len(everybody)} ballots were counted: {load.errors[:3]}")
+    times = summarise_latency("ballot", [each / 1000 for each in load.times_ms])
+    spent = {name: (after[name] - before[name]) * 1000 / times.asked for name in after}
+    print_by_process(options.display, "CPU of a ballot", {"ms": spent})
+    per_s = times.asked / took
+    yield Row(
+        f"{counted:,} households vote, while {COCKPITS} cockpits are open and a case comes every second",
+        f"{per_s:.0f} ballots/s, {sum(spent.values()):.1f} ms CPU each; "
+        f"p50 {times.p50_ms:.0f} ms, p99 {times.p99_ms:.0f} ms",
+        per_s < GOAL_PER_S or times.p99_ms > GOAL_P99_MS,
     )
 
 

@@ -1,12 +1,13 @@
 """One first visit to the report form, in a browser that is as slow as a cheap phone."""
 
+import msgspec
 from playwright.sync_api import Browser, ViewportSize, expect
 
 from ops.ports import LOOPBACK
 from tools.bench.browser.chromium import open_window
 from tools.bench.browser.slow_line import open_slow_line
-from tools.bench.browser.visit import CPU_SLOWDOWN, KBIT_PER_S, ROUND_TRIP_S, Visit
 
+KBIT_PER_S, ROUND_TRIP_S, CPU_SLOWDOWN = 400, 0.4, 4
 _SCREEN = ViewportSize(width=360, height=720)
 _MAX_WAIT_MS = 120_000
 _TEXT = "楼道的灯不亮了"
@@ -22,19 +23,25 @@ _GO_TO_FORM = """{
     observer.observe(document, { childList: true, subtree: true })
   })
   window.visit = drawn('main .main').then(async button => {
-    const firstPage = performance.now()
     const form = drawn('form textarea#text')
     button.click()
     await form
     const requests = performance.getEntries().filter(each => 'transferSize' in each)
     return {
-      first_page_s: Math.round(firstPage / 10) / 100,
       form_s: Math.round(performance.now() / 10) / 100,
       requests: requests.length,
       kilobytes: Math.round(requests.reduce((sum, each) => sum + each.transferSize, 0) / 1024),
     }
   })
 }"""
+
+
+class Visit(msgspec.Struct, frozen=True, kw_only=True):
+    """One first visit. Times count from its start; requests and bytes are the page's until the form shows."""
+
+    form_s: float
+    requests: int
+    kilobytes: int
 
 
 def visit(browser: Browser, port: int, address: str, *, login: str | None) -> Visit:

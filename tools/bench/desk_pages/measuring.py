@@ -14,6 +14,7 @@ from ops.ports import LOOPBACK
 from ops.runtime.status import list_components
 from services.registry.demo import PASSWORD
 from tools.bench import cpu
+from tools.bench.benchmark import summarise_latency
 from tools.bench.browser.chromium import launch_browser, open_window
 from tools.bench.browser.drawing import WINDOW, time_openings
 from tools.bench.desk_pages.plan import (
@@ -26,7 +27,6 @@ from tools.bench.desk_pages.plan import (
     list_searches,
 )
 from tools.bench.generated.residents import Residents
-from tools.bench.lists.search import summarise_latency
 
 
 class Measuring:

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from contracts.search import SearchGroup
+from tools.bench.benchmark import Latency
 from tools.bench.generated.residents import COMMUNITY, ESTATE, Residents, make_name, make_phone
-from tools.bench.lists.search import Latency
 
 GOAL_PAGE_MS, GOAL_SEARCH_MS = 500, 300
 CLERK = f"clerk-{COMMUNITY}"

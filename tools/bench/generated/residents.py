@@ -44,6 +44,11 @@ class Home(NamedTuple):
     household: Level
 
 
+def count_in_community(persons: int) -> int:
+    """Return how many of a district's persons live in the community that is measured."""
+    return persons * IN_COMMUNITY // PERSONS
+
+
 def derive_person_id(number: int) -> UUID:
     """Return a resident's id."""
     return uuid5(NAMESPACE_OID, f"resident {number}")

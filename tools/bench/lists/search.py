@@ -1,4 +1,4 @@
-"""`./qiaotou bench --search`: measures lists and searches over a hundred thousand cases.
+"""`./qiaotou bench search`: measures lists and searches over a hundred thousand cases.
 
 Intake's own code writes the cases into a separate cell. Then several clients, each a process with one
 connection, send the queries of `questions` without a pause: first directly to PostgreSQL through intake's
@@ -8,6 +8,7 @@ queries, then over HTTP.
 import itertools
 import multiprocessing
 import time
+from collections.abc import Iterator
 from concurrent.futures import ProcessPoolExecutor
 from contextlib import closing
 from datetime import UTC, datetime
@@ -31,6 +32,8 @@ from services.intake.case.queries.cases import list_cases
 from services.intake.case.store.repository import CaseStore
 from services.registry.demo import PASSWORD
 from services.registry.places import reference_data
+from tools.bench.benchmark import Latency, Options, Row, print_latencies, summarise_latency
+from tools.bench.cells import run_new_cell
 from tools.bench.generated.reports import Reports
 from tools.bench.lists.questions import KINDS, USERS, Kind
 
@@ -42,23 +45,9 @@ _LOAD_TIMEOUT_S = 600.0
 _TABLES = "cases, case_words"
 
 
-class Latency(msgspec.Struct, frozen=True, kw_only=True):
-    """The response times of one kind of query, in milliseconds."""
-
-    kind: str
-    asked: int
-    p50_ms: float
-    p95_ms: float
-    p99_ms: float
-
-
 class SearchFigures(msgspec.Struct, frozen=True, kw_only=True):
     """The measured response times, keyed by access path: `queries` (straight to PostgreSQL) or `http`."""
 
-    cases: int
-    connections: int
-    seconds: float
-    load_seconds: float
     latencies: dict[str, tuple[Latency, ...]]
     questions_per_s: dict[str, float]
     worst_p95_ms: dict[str, float]
@@ -112,13 +101,26 @@ class _HttpClient:
         self._client.close()
 
 
+def run(options: Options) -> Iterator[Row]:
+    """Measure lists and searches in a new cell."""
+    display, cases = options.display, options.cases or CASES
+    with run_new_cell("search", display) as cell:
+        found = measure(cell, display, cases=cases, connections=CONNECTIONS, seconds=SECONDS)
+    for way, latencies in found.latencies.items():
+        print_latencies(display, way, latencies)
+    slowest = found.worst_p95_ms["http"]
+    yield Row(
+        f"lists and searches over {cases:,} cases, from {CONNECTIONS} HTTP connections without a pause",
+        f"{found.questions_per_s['http']:.0f} queries/s; p95 of the slowest kind {slowest:.0f} ms",
+        slowest > GOAL_MS,
+    )
+
+
 def measure(cell: Cell, display: Display, *, cases: int, connections: int, seconds: float) -> SearchFigures:
     """Load cases into a running cell, and measure queries."""
     url = Servers(cell).databases.url("intake")
-    began = time.monotonic()
     with display.stage(f"{cases} cases are written"):
         load(url, cases)
-    loaded = time.monotonic() - began
     ways = {"queries": {"database_url": url}, "http": _prepare_http_access(cell)}
     latencies, rates = {}, {}
     for way, access in ways.items():
@@ -129,10 +131,6 @@ def measure(cell: Cell, display: Display, *, cases: int, connections: int, secon
         )
         rates[way] = round(sum(map(len, spent.values())) / seconds, 1)
     return SearchFigures(
-        cases=cases,
-        connections=connections,
-        seconds=seconds,
-        load_seconds=round(loaded, 1),
         latencies=latencies,
         questions_per_s=rates,
         worst_p95_ms={way: max(each.p95_ms for each in found) for way, found in latencies.items()},
@@ -196,13 +194,3 @@ def _prepare_http_access(cell: Cell) -> dict[str, Any]:
             for user in USERS
         }
     return {"port": port, "tokens": {login: str(answer["token"]) for login, answer in answers.items()}}
-
-
-def summarise_latency(kind: str, spent: list[float]) -> Latency:
-    """Return the response times of one kind of query, measured in seconds."""
-    ordered = sorted(spent)
-
-    def at(share: float) -> float:
-        return round(ordered[min(len(ordered) - 1, int(len(ordered) * share))] * 1000, 1)
-
-    return Latency(kind=kind, asked=len(ordered), p50_ms=at(0.5), p95_ms=at(0.95), p99_ms=at(0.99))

@@ -10,15 +10,12 @@ import click
 
 from chassis.data.engine import Database
 from demo.users import Users
-from ops.cell import REPOSITORY, Cell
 from ops.runtime.display import Display
-from ops.runtime.startup import delete_data
 from ops.servers.servers import Servers
-from tools.bench.cells import run_cell
+from tools.bench.cells import run_new_cell
 from tools.bench.texts import calls, form, letters
 from tools.bench.texts.district import District, Row
 
-FOLDER = REPOSITORY / "var" / "bench-texts"
 _FILE = click.Path(exists=True, dir_okay=False, path_type=Path)
 
 
@@ -65,17 +62,12 @@ def _read(path: Path) -> list[Row]:
 @contextmanager
 def _open_new_district() -> Iterator[District]:
     """Yield an empty district, and delete it afterwards with the texts that it was given."""
-    delete_data(Cell(FOLDER))
-    cell = Cell(FOLDER)
-    try:
-        with (
-            run_cell(cell, Display(quiet=True)),
-            closing(Users(*cell.gateway, departments={}, retry_for_s=120)) as users,
-            closing(Database(Servers(cell).databases.url("intake"), timeout_s=120)) as database,
-        ):
-            yield District(users, database)
-    finally:
-        delete_data(cell)
+    with (
+        run_new_cell("texts", Display(quiet=True)) as cell,
+        closing(Users(*cell.gateway, departments={}, retry_for_s=120)) as users,
+        closing(Database(Servers(cell).databases.url("intake"), timeout_s=120)) as database,
+    ):
+        yield District(users, database)
 
 
 if __name__ == "__main__":

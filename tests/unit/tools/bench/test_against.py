@@ -16,8 +16,6 @@ def figures(cpu_ms: float, loops_per_s: float) -> Figures:
         seconds=1.0,
         loops_per_s=loops_per_s,
         cpu_ms_per_loop={"total": cpu_ms},
-        loop_seconds_p50=1.0,
-        loop_seconds_p95=1.0,
         errors=0,
     )
 
@@ -74,7 +72,7 @@ def test_a_cell_that_a_killed_run_left_behind_is_stopped_and_replaced(tmp_path: 
     program.chmod(0o755)
     side = against.Side(tmp_path, tmp_path / "cell")
     (side.folder / "postgres").mkdir(parents=True)
-    with against._run_cell(side):
+    with against.run_side(side):
         assert not (side.folder / "postgres").exists()
     assert (tmp_path / "calls").read_text().split() == ["down", "up", "down"]
     assert not side.folder.exists()

@@ -9,11 +9,11 @@ import pytest
 from ops.errors import OperatorError
 from ops.runtime.display import Display
 from services.registry.places import reference_data
+from tools.bench.benchmark import summarise_latency
 from tools.bench.desk_pages.filling import Sizes, run_filled_cell
 from tools.bench.desk_pages.plan import Result, list_openings, list_searches
 from tools.bench.generated.reports import Reports
 from tools.bench.generated.residents import COMMUNITY, Residents, derive_person_id
-from tools.bench.lists.search import summarise_latency
 
 KNOWN = reference_data.read()
 RESIDENTS = Residents(KNOWN, persons=3_000, in_community=1_000)
