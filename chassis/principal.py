@@ -1,6 +1,7 @@
 """The principal: the identity, roles and scope of a caller. Pure."""
 
 from datetime import datetime
+from functools import cached_property
 from uuid import UUID
 
 import msgspec
@@ -34,14 +35,14 @@ AREA = "area"
 COMMUNITY_WORK = "COM"
 
 
-class Principal(msgspec.Struct, frozen=True, kw_only=True):
+class Principal(msgspec.Struct, frozen=True, kw_only=True, dict=True):
     """A user or a part of the system, with roles; `scope` maps kinds of places to their codes."""
 
     subject: str
     roles: frozenset[str] = frozenset()
     scope: dict[str, str] = {}
 
-    @property
+    @cached_property
     def account(self) -> UUID | None:
         """The caller's account id, or None if the caller is a part of the system."""
         try:

@@ -5,6 +5,7 @@ It stands twice, in Python for one case and in SQL for lists. Tests of intake an
 
 from collections.abc import Set as AbstractSet
 from datetime import datetime
+from functools import lru_cache
 from typing import NamedTuple
 from uuid import UUID
 
@@ -155,6 +156,13 @@ def is_not_hidden_from(
 
 def get_visibility(principal: Principal) -> Visibility:
     """Return the cases that the caller may see."""
+    return _build_visibility(principal.subject, principal.roles, tuple(principal.scope.items()))
+
+
+# A list asks several times for each of its rows.
+@lru_cache
+def _build_visibility(subject: str, roles: frozenset[str], scope: tuple[tuple[str, str], ...]) -> Visibility:
+    principal = Principal(subject=subject, roles=roles, scope=dict(scope))
     everything = Visibility(
         district=True,
         community=principal.scope.get("community"),

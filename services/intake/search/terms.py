@@ -72,6 +72,23 @@ class SearchTerms(msgspec.Struct, frozen=True, kw_only=True):
     words: tuple[str, ...]
     keys: tuple[str, ...]
 
+    @property
+    def shape(self) -> SearchTerms:
+        """Blank terms for which the SQL is the same, but for its `params`."""
+        words = tuple("000" if may_be_case_number(word) else "" for word in self.words)
+        return SearchTerms(words=words, keys=("",) * len(self.keys))
+
+    @property
+    def params(self) -> dict[str, object]:
+        """All that the SQL of a search takes from the terms, by the name of the parameter."""
+        return {
+            "keys": list(self.keys),
+            # A pattern for LIKE; words have only letters and digits.
+            "end_of_number": "%" + "-".join(self.words),
+            **{f"word_{index}": word for index, word in enumerate(self.words)},
+            **{f"key_{index}": [key, to_address_key(key)] for index, key in enumerate(self.keys)},
+        }
+
 
 def normalise(text: str) -> str:
     """Return a folded text's runs of letters and digits, separated by spaces."""

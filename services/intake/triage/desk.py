@@ -18,24 +18,24 @@ from chassis.principal import Principal
 from chassis.processing.queries import answer
 from chassis.refusal import Forbidden, Invalid
 from contracts.intake.queries import ListCases, ListNearbyCases, ListTriage
-from contracts.intake.views.cases import CaseSummary, PageOrder, Suggestion, TriageItem, TriagePage
+from contracts.intake.views.cases import PageOrder, Suggestion, TriageItem, TriagePage
 from contracts.procedures import Procedure
 from contracts.registry.events import Tier
 from services.danger_order import DangerRank, rank_danger
 from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.disclosure import OF_OTHER_RESIDENTS, find_disclosure, hide_unreadable
 from services.intake.case.lifecycle.table import roles_of
-from services.intake.case.lifecycle.time_limits import Wait, get_current_deadline
+from services.intake.case.lifecycle.time_limits import Wait
 from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.filters import Cursor, parse_filters
 from services.intake.case.model import tables
-from services.intake.case.model.case import Case, CaseId, copy_fields
+from services.intake.case.model.case import Case, CaseId
 from services.intake.case.model.expressions import DANGER_RANK
-from services.intake.case.model.states import SIX_STEPS, State, Step
+from services.intake.case.model.states import State, Step
 from services.intake.case.queries.cases import MAX_PAGE_SIZE
-from services.intake.case.queries.views import build_excerpt, list_transcripts
+from services.intake.case.queries.views import collect_summary_fields, list_transcripts
 from services.intake.case.steps.local_leads import choose_lead, find_street_office
 from services.intake.case.store import reads
 from services.intake.case.store.repository import WaitStore
@@ -169,34 +169,25 @@ def _read_page_ids(
     listing = expand_group(connection, listing)
     after = behind and Cursor(behind.reported_at, behind.case_id, order, behind.due_at, rank=behind.rank)
     if order is PageOrder.DUE:
-        found = list_reads.read_page(connection, listing, behind=after, limit=query.limit + 1)
-        return [line.summary.case_id for line in found]
+        return list_reads.read_page(connection, listing, behind=after, limit=query.limit + 1)
     waiting = list_reads.filter_cases(sa.select(tables.cases.c.case_id), listing)
     if after is not None:
-        rank, _, reported_at, case_id = conditions.build_cursor_key(after)
+        rank, _, reported_at, case_id = conditions.CURSOR_KEY
         waiting = waiting.where(sa.tuple_(*_BY_AGE) > sa.tuple_(rank, reported_at, case_id))
-    return list(execute_unprepared(connection, waiting.order_by(*_BY_AGE).limit(query.limit + 1)).scalars())
+    page = waiting.order_by(*_BY_AGE).limit(query.limit + 1)
+    return list(execute_unprepared(connection, page, after and after.params).scalars())
 
 
 def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) -> dict[str, Any]:
     """Return the summary fields of a case, plus its full text."""
-    due = get_current_deadline(
-        case.state, wait, due_at=case.work.due_at, provisional=case.work.due_provisional
-    )
     disclosure = (find_disclosure(principal, case) or OF_OTHER_RESIDENTS)._replace(papers=False)
-    excerpt, unheard = build_excerpt(case, disclosure), {each.media_id for each in case.unheard_recordings}
+    unheard = {each.media_id for each in case.unheard_recordings}
     case = hide_unreadable(case, disclosure)
     return {
-        **copy_fields(case, CaseSummary.__struct_fields__),
-        **due._asdict(),
-        "case_id": case.case_id,
-        "city_due_at": case.work.city_due_at or msgspec.UNSET,
-        **{name: getattr(excerpt, name) for name in ("excerpt", "address", "picture")},
+        **collect_summary_fields(case, disclosure, wait),
         "text": case.report.text,
         "mention": case.place.mention,
         "transcripts": list_transcripts(case, unheard) or msgspec.UNSET,
-        "step": SIX_STEPS[case.state],
-        "attempts": len(case.work.attempts),
         "mine": case.report.reporter_id is not None and case.report.reporter_id == principal.account,
     }
 

@@ -6,6 +6,7 @@ from uuid import UUID
 
 import msgspec
 import sqlalchemy as sa
+from msgspec.structs import replace
 from sqlalchemy.dialects.postgresql import ARRAY
 
 from chassis.data.sql import (
@@ -28,7 +29,7 @@ from contracts.vocabulary import Role
 from services.intake.case.access.authority import restrict_to_own_cases
 from services.intake.case.access.conditions import is_handled_by, is_in_audience, is_overseen_by, is_taken_by
 from services.intake.case.lifecycle import guards
-from services.intake.case.lists.filters import Cursor, Filters
+from services.intake.case.lists.filters import Filters
 from services.intake.case.model.expressions import (
     ACCUSED_ROLE,
     AWAITS_WINDOW,
@@ -42,7 +43,7 @@ from services.intake.case.model.expressions import (
     serves,
 )
 from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, By, State
-from services.intake.case.model.tables import cases, waits
+from services.intake.case.model.tables import cases, waits, words
 from services.intake.reference.repository import places
 from services.intake.search.terms import SET_ASIDE, SearchTerms
 from services.visibility import Visibility
@@ -51,6 +52,13 @@ c = cases.c
 _NEVER = inline("infinity")
 # The sort key of a list by due time. It needs the join by `IS_CURRENT_WAIT`.
 BY_DUE = (DANGER_RANK, sa.func.coalesce(NEXT_DUE_AT, _NEVER), c.reported_at, c.case_id)
+# The same of the last case before a page; `Cursor.params` has the values.
+CURSOR_KEY = (
+    sa.bindparam("last_rank", type_=sa.Integer),
+    sa.func.coalesce(sa.bindparam("last_due_at", type_=c.due_at.type), _NEVER),
+    sa.bindparam("last_reported_at", type_=c.reported_at.type),
+    sa.bindparam("last_id", type_=c.case_id.type),
+)
 
 # The same as the guard of the archivist's step in the life-cycle table.
 _IS_ARCHIVABLE = sa.or_(
@@ -150,9 +158,25 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
         assert self.filters.sought is not None, "only a search looks for words"
         return self.filters.sought
 
+    @property
+    def shape(self) -> Listing:
+        """The list without its search words. It has the same SQL, which then needs the `params`."""
+        sought = self.filters.sought
+        return replace(self, filters=replace(self.filters, sought=sought and sought.shape))
 
-def passes_filters(listing: Listing, behind: Cursor | None = None) -> Condition:
-    """Return the condition that a case passes the filters and follows the cursor, whoever may see it."""
+    @property
+    def params(self) -> dict[str, object]:
+        """The parameters that stand for the search words."""
+        return self.filters.sought.params if self.filters.sought else {}
+
+    def bind(self, name: str) -> Expression:
+        """Return one of the `params`. No condition may take the search words in any other way."""
+        value = self.params[name]
+        return sa.bindparam(name, value, type_=sa.Text if isinstance(value, str) else words.c["keys"].type)
+
+
+def passes_filters(listing: Listing) -> Condition:
+    """Return the condition that a case passes the filters, whoever may see it."""
     return sa.and_(
         sa.true(),
         *_list_value_conditions(listing.filters),
@@ -160,7 +184,6 @@ def passes_filters(listing: Listing, behind: Cursor | None = None) -> Condition:
         *_list_desk_conditions(listing),
         *_list_confidentiality_conditions(listing),
         *_list_search_conditions(listing),
-        *([] if behind is None else [follows_cursor(cases, listing.order, behind)]),
     )
 
 
@@ -278,14 +301,14 @@ def _list_confidentiality_conditions(listing: Listing) -> Iterator[Condition]:
     if filters.confidential is not None:
         yield IS_CONFIDENTIAL if filters.confidential else ~IS_CONFIDENTIAL
     if filters.without_private:
-        yield sa.or_(MAY_BE_FOUND_BY_NAME, _has_sought_number(filters.sought))
+        yield sa.or_(MAY_BE_FOUND_BY_NAME, _has_sought_number(listing))
 
 
-def _has_sought_number(sought: SearchTerms | None) -> Condition:
+def _has_sought_number(listing: Listing) -> Condition:
     """Return the condition that a search is for a case's number or for its last digits."""
-    if sought is None:
+    if listing.filters.sought is None:
         return sa.false()
-    return sa.func.lower(c.number, type_=sa.Text).endswith("-".join(sought.words), autoescape=True)
+    return sa.func.lower(c.number, type_=sa.Text).like(listing.bind("end_of_number"))
 
 
 def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
@@ -295,31 +318,20 @@ def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
         is_held = sa.and_(c.lead == inline(COMMUNITY_WORK), json_at(c.privacy, "unread") == inline("true"))
         yield sa.or_(_IS_PRIVATE_DANGER, is_held).is_not(sa.true())
     if sought is not None and (visibility.department or not visibility.roles.isdisjoint(STAFF)):
-        has_number = sa.and_(*(contains(c.number, word) for word in sought.words))
+        has_number = sa.and_(*(contains(c.number, listing, index) for index in range(len(sought.words))))
         # The centre's search reads originals, which an accused dispatcher may not, even as their rescuer.
         is_handled = is_handled_by(visibility) & (~IS_CONFIDENTIAL if visibility.confidential else sa.true())
         yield sa.or_(is_in_audience(visibility), is_handled, is_overseen_by(visibility), has_number)
 
 
-def contains(text: Expression, word: str) -> Condition:
-    """Return the condition that a text contains a word."""
-    return sa.func.strpos(text, word) > inline(0)
+def contains(text: Expression, listing: Listing, index: int) -> Condition:
+    """Return the condition that a text contains the search word with this index."""
+    return sa.func.strpos(text, listing.bind(f"word_{index}")) > inline(0)
 
 
-def follows_cursor(table: sa.Table, order: PageOrder, behind: Cursor) -> Condition:
+def follows_cursor(table: sa.Table, order: PageOrder) -> Condition:
     """Return the condition that a row of the cases or of their search index comes after the cursor."""
-    rank, due_at, *time_and_id = build_cursor_key(behind)
     if order is PageOrder.DUE:
-        return sa.tuple_(*BY_DUE) > sa.tuple_(rank, due_at, *time_and_id)
-    key, last = sa.tuple_(table.c.reported_at, table.c.case_id), sa.tuple_(*time_and_id)
+        return sa.tuple_(*BY_DUE) > sa.tuple_(*CURSOR_KEY)
+    key, last = sa.tuple_(table.c.reported_at, table.c.case_id), sa.tuple_(*CURSOR_KEY[2:])
     return key > last if order is PageOrder.OLDEST else key < last
-
-
-def build_cursor_key(behind: Cursor) -> tuple[Expression, Expression, Expression, Expression]:
-    """Return a cursor's danger rank, due time, report time and id, as parameters that match `BY_DUE`."""
-    return (
-        sa.literal(int(behind.rank), sa.Integer),
-        sa.func.coalesce(sa.literal(behind.due_at, c.due_at.type), _NEVER),
-        sa.literal(behind.reported_at, c.reported_at.type),
-        sa.literal(behind.case_id, c.case_id.type),
-    )

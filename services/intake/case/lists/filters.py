@@ -140,6 +140,16 @@ class Cursor(NamedTuple):
     related: Annotated[int, msgspec.Meta(ge=1)] | None = None
     rank: DangerRank = DangerRank.NONE
 
+    @property
+    def params(self) -> dict[str, object]:
+        """The values of the parameters in `conditions.CURSOR_KEY`."""
+        return {
+            "last_rank": int(self.rank),
+            "last_due_at": self.due_at,
+            "last_reported_at": self.reported_at,
+            "last_id": self.case_id,
+        }
+
     @classmethod
     def of(cls, last: CaseSummary, order: PageOrder) -> Cursor:
         """Return the cursor that points at the last case of a page."""

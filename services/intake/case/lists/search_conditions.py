@@ -12,8 +12,8 @@ from services.intake.case.lists.conditions import Listing, collect_column_filter
 from services.intake.case.lists.filters import Filters
 from services.intake.case.model.expressions import IS_CALL
 from services.intake.case.model.tables import cases, words
-from services.intake.search.tags import TimeRange, build_tag
-from services.intake.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number, to_address_key
+from services.intake.search.tags import build_tag
+from services.intake.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number
 from services.visibility import Visibility
 
 KEYS = words.c["keys"]
@@ -92,27 +92,27 @@ def contains_words(listing: Listing, row: IndexRow = _ROW) -> Condition:
     """Return the condition that each search word occurs in the text, number or visible address."""
     text, number, address = build_searchable(listing, row)
     found = []
-    for word in listing.sought.words:
+    for index, word in enumerate(listing.sought.words):
         columns = (text, number, address) if may_be_case_number(word) else (text, address)
-        found.append(sa.or_(*(contains(column, word) for column in columns)))
+        found.append(sa.or_(*(contains(column, listing, index) for column in columns)))
     return sa.and_(*found)
 
 
-def has_search_keys(listing: Listing, within: TimeRange | None = None) -> Condition:
+def has_search_keys(listing: Listing, *, by_time: bool = False) -> Condition:
     """Return the condition that a row has the keys of the search words, in its text or visible address.
 
     The index evaluates this condition quickly, but the condition also matches some rows that `contains_words`
-    rejects.
+    rejects. With `by_time`, the row must also have one of the keys in the parameter `tags`.
     """
-    always = [] if within is None else [KEYS.overlap(within.tags)]
+    always = [KEYS.overlap(sa.bindparam("tags", type_=KEYS.type))] if by_time else []
     if filter_tags := _list_filter_tags(listing.filters):
         always.append(KEYS.contains(filter_tags))
     if categories := listing.filters.categories:
         always.append(KEYS.overlap([build_tag("category", each) for each in categories]))
-    in_text = sa.and_(*always, KEYS.contains(list(listing.sought.keys)))
+    in_text = sa.and_(*always, KEYS.contains(listing.bind("keys")))
     in_address = sa.and_(
         *always,
-        *(KEYS.overlap([key, to_address_key(key)]) for key in listing.sought.keys),
+        *(KEYS.overlap(listing.bind(f"key_{index}")) for index in range(len(listing.sought.keys))),
         _covers(listing.places, _ROW, _list_tags(listing.places)),
     )
     return sa.or_(in_address, *(sa.and_(in_text, each) for each in _list_text_only_conditions(listing)))

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable
 from datetime import date, datetime
-from functools import cache
+from functools import cache, cached_property
 from operator import attrgetter
 from typing import Any, NewType
 from uuid import UUID
@@ -51,7 +51,7 @@ PATHS = {name: f"{part}.{name}" for name, part in _PART_OF.items()}
 PATHS |= {name: f"danger.{field}" for name, field in DANGER_FIELDS.items()}
 
 
-class Case(msgspec.Struct, frozen=True, kw_only=True):
+class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
     """A case 案件, from its report to its archiving.
 
     `version` counts timeline entries, late facts included, and is the ETag; `emitted` counts events.
@@ -301,7 +301,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """Whether the reporter may have no way to read a question, so that staff have to ring."""
         return self.report.is_relayed or self.is_bound_to_device
 
-    @property
+    @cached_property
     def restriction(self) -> Restriction:
         """The limits on access to the case."""
         accused, inherited, audience = self.accusation or Accusation(), self.privacy.inherited, self.audience
@@ -332,9 +332,11 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
 
     def with_changes(self, **changes: Any) -> Case:
         """Return a copy of the case with some fields changed, whichever of its `PARTS` they are in."""
-        for name in [each for each in changes if each in _PART_OF]:
-            part = changes.get(_PART_OF[name]) or getattr(self, _PART_OF[name])
-            changes[_PART_OF[name]] = msgspec.structs.replace(part, **{name: changes.pop(name)})
+        of_parts: dict[str, dict[str, Any]] = {}
+        for name in changes.keys() & _PART_OF.keys():
+            of_parts.setdefault(_PART_OF[name], {})[name] = changes.pop(name)
+        for part, fields in of_parts.items():
+            changes[part] = msgspec.structs.replace(changes.get(part) or getattr(self, part), **fields)
         return msgspec.structs.replace(self, **changes)
 
     def with_danger(self, **changes: object) -> Case:
@@ -363,7 +365,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         """Whether the case is the alarm of a neighbour watch."""
         return self.traits.serves(Purpose.WATCH_ALARM)
 
-    @property
+    @cached_property
     def access_scope(self) -> AccessScope:
         """The fields that authorization depends on."""
         return AccessScope(

@@ -56,6 +56,7 @@ from services.intake.case.lifecycle.actions import list_actions
 from services.intake.case.lifecycle.guard_input import Related
 from services.intake.case.lifecycle.permissions import find_role
 from services.intake.case.lifecycle.table import CASE, RELEASERS
+from services.intake.case.lifecycle.time_limits import Wait
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.conditions import Listing
@@ -72,6 +73,7 @@ from services.intake.case.queries.views import (
     build_merged_report_view,
     build_timeline_view,
     build_view,
+    collect_summary_fields,
     list_visible_evidence,
     list_visible_evidence_with_stages,
 )
@@ -84,6 +86,7 @@ from services.intake.case.steps.reaching import (
 from services.intake.case.store import reads
 from services.intake.case.store.merged import count_members, list_latest_members
 from services.intake.case.store.reads import is_responsible_for, list_erased_documents
+from services.intake.case.store.repository import WaitStore
 from services.intake.reference.public_categories import load_public_meanings
 from services.visibility import get_visibility
 
@@ -288,9 +291,9 @@ def _read_page(
             return _read_page_with_related(connection, principal, listing, cursor=cursor, limit=limit)
     with database.reading() as connection:
         listing = expand_group(connection, listing)
-        found = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
-        cases = reads.find_cases(connection, (line.summary.case_id for line in found))
-        summaries = [_add_excerpt(line.summary, cases[line.summary.case_id], principal) for line in found]
+        ids = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
+        cases, waits = reads.find_cases(connection, ids), WaitStore.find(connection, ids)
+        summaries = [_summarise(cases[each], waits.get(each), principal) for each in ids]
         for extend in EXTEND_LIST.collect():
             summaries = extend(connection, summaries, cases, principal)
     items, next_cursor = CURSORS.page(summaries, limit, lambda last: Cursor.of(last, listing.order))
@@ -303,20 +306,19 @@ def _read_page_with_related(
     """Return a page of a search in which related cases follow the exact matches."""
     meaning = read_meaning(connection, listing)
     listed = 0 if cursor is None else cursor.related or 0
-    found = [] if listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
+    ids = [] if listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
     ranks: dict[UUID, int] = {}
-    if room := limit + 1 - len(found):
+    if room := limit + 1 - len(ids):
         related = find_related_cases(connection, listing, meaning, build_scope(listing))
         ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
-        found += list_reads.read_cases(connection, related[listed : listed + room])
-    cases = reads.find_cases(connection, (line.summary.case_id for line in found))
+        ids += related[listed : listed + room]
+    cases, waits = reads.find_cases(connection, ids), WaitStore.find(connection, ids)
     summaries = []
-    for line in found:
-        case = cases[line.summary.case_id]
+    for case in map(cases.__getitem__, ids):
         readable = hide_unreadable(
             case, find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
         ).report.text
-        summary = _add_excerpt(line.summary, case, principal)
+        summary = _summarise(case, waits.get(case.case_id), principal)
         summaries.append(add_matches(summary, meaning, readable, related=case.case_id in ranks))
     items, next_cursor = CURSORS.page(
         summaries,
@@ -398,27 +400,20 @@ def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.Unset
     return case.report.reporter_id if is_own and case.report.reporter_id else msgspec.UNSET
 
 
-def _add_excerpt(summary: CaseSummary, case: Case, principal: Principal) -> CaseSummary:
-    excerpt = build_excerpt(case, find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS)
-    if case.is_reported_by(principal.account) and get_application(case) is not None:
+def _summarise(case: Case, wait: Wait | None, principal: Principal) -> CaseSummary:
+    disclosure = find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
+    mine = case.is_reported_by(principal.account)
+    fields = collect_summary_fields(hide_unreadable(case, disclosure), disclosure, wait) | {
+        "traits": case.classification.stated_traits or msgspec.UNSET,
+        "is_private": case.restriction.is_private,
+        "mine": mine,
+        "asks_you": mine and case.report.question_open and case.state in UNRESOLVED,
+    }
+    if mine and get_application(case) is not None:
         decision = get_decision(case)
-        summary = msgspec.structs.replace(
-            summary,
-            applicant_id=_get_own_applicant(case, principal),
-            finding=decision.finding if decision else msgspec.UNSET,
-        )
-    return msgspec.structs.replace(
-        summary,
-        excerpt=excerpt.excerpt,
-        address=excerpt.address,
-        picture=excerpt.picture,
-        is_private=excerpt.is_private,
-        mine=case.is_reported_by(principal.account),
-        asks_you=case.is_reported_by(principal.account)
-        and case.report.question_open
-        and case.state in UNRESOLVED,
-        confidential=case.confidential,
-    )
+        fields["applicant_id"] = _get_own_applicant(case, principal)
+        fields["finding"] = decision.finding if decision else msgspec.UNSET
+    return CaseSummary(**fields)
 
 
 def _load_for_evidence(database: Database, principal: Principal, case_id: UUID) -> VisibleCase:

@@ -41,11 +41,9 @@ def find_handled_cases(database: Database, principal: Principal, query: FindHand
     # Who handles a case may know its address.
     lead_listing = Listing(visibility=own, places=own, filters=filters, order=PageOrder.NEWEST)
     with database.reading() as connection:
-        lines = reads.read_page(connection, lead_listing, behind=None, limit=MAX_RESULTS)
+        led = reads.read_page(connection, lead_listing, behind=None, limit=MAX_RESULTS)
         co_handled = _find_co_handled_ids(connection, lead_listing, department)
-    return HandledCases(
-        case_ids=tuple(dict.fromkeys((*(line.summary.case_id for line in lines), *co_handled)))
-    )
+    return HandledCases(case_ids=tuple(dict.fromkeys((*led, *co_handled))))
 
 
 def _find_co_handled_ids(connection: Connection, lead_listing: Listing, department: str) -> list[UUID]:

@@ -1,6 +1,7 @@
 """Builds the views of a case that a caller may see. Pure."""
 
 from collections.abc import Collection, Sequence
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -11,6 +12,7 @@ from contracts.intake.titles import build_headline, split_title
 from contracts.intake.views.cases import (
     CaseExcerpt,
     CasePart,
+    CaseSummary,
     CaseView,
     HeldEvidence,
     MergedReport,
@@ -34,7 +36,7 @@ from services.intake.case.access.four_eyes import list_verifiers
 from services.intake.case.access.withheld import find_readers_of_withheld
 from services.intake.case.lifecycle.advancing import Entry
 from services.intake.case.lifecycle.guards import REOPENING_PERIOD
-from services.intake.case.lifecycle.time_limits import get_current_deadline
+from services.intake.case.lifecycle.time_limits import Wait, get_current_deadline
 from services.intake.case.model.case import Case, copy_fields
 from services.intake.case.model.proceeding import get_record
 from services.intake.case.model.states import SIX_STEPS, UNRESOLVED, By, State, Step
@@ -103,18 +105,37 @@ def list_transcripts(shown: Case, unheard: Collection[UUID]) -> tuple[Transcript
 def build_excerpt(case: Case, disclosure: Disclosure) -> CaseExcerpt:
     """Return a case's list excerpt: its headline, its address, its first photo or video."""
     case = hide_unreadable(case, disclosure)
-    pictures = (each.media_id for each in case.documents if each.kind in _PICTURES)
     return CaseExcerpt(
         case_id=case.case_id,
-        excerpt=build_headline(case.report.text),
-        address=case.place.address if disclosure.exactly else None,
-        picture=next(pictures, None),
+        **_collect_excerpt_fields(case, disclosure),
         category=case.classification.category or msgspec.UNSET,
         meaning=case.meaning,
         is_private=case.restriction.is_private,
         is_incident=case.is_incident or msgspec.UNSET,
         point=case.place.point if disclosure.exactly else None,
     )
+
+
+def collect_summary_fields(shown: Case, disclosure: Disclosure, wait: Wait | None) -> dict[str, Any]:
+    """Return the fields that every list has of a case, from what is left after `hide_unreadable`."""
+    work = shown.work
+    due = get_current_deadline(shown.state, wait, due_at=work.due_at, provisional=work.due_provisional)
+    return {
+        **copy_fields(shown, CaseSummary.__struct_fields__),
+        **due._asdict(),
+        **_collect_excerpt_fields(shown, disclosure),
+        "city_due_at": work.city_due_at or msgspec.UNSET,
+        "step": SIX_STEPS[shown.state],
+        "attempts": len(work.attempts),
+    }
+
+
+def _collect_excerpt_fields(shown: Case, disclosure: Disclosure) -> dict[str, Any]:
+    return {
+        "excerpt": build_headline(shown.report.text),
+        "address": shown.place.address if disclosure.exactly else None,
+        "picture": next((each.media_id for each in shown.documents if each.kind in _PICTURES), None),
+    }
 
 
 def build_merged_report_view(case: Case, disclosure: Disclosure) -> MergedReport:

@@ -5,6 +5,7 @@ from typing import Any
 from uuid import UUID, uuid4
 
 import pytest
+import sqlalchemy as sa
 
 from chassis.context import Context
 from chassis.principal import Principal
@@ -88,6 +89,16 @@ def test_a_case_is_found_by_what_its_text_and_number_say(intake: Intake) -> None
         lamp.number[7:15]: [gate, lamp],
     }.items():
         assert found(intake, DISPATCHER, typed) == [case.case_id for case in expected], typed
+
+
+def test_a_search_for_other_words_builds_no_new_statement(intake: Intake) -> None:
+    lamp, gate = (reported(intake, text=f"{thing}坏了两天，请来看看。") for thing in ("路灯", "大门"))
+    statements: list[object] = []
+    sa.event.listen(intake.database.engine, "before_execute", lambda _, sent, *__: statements.append(sent))
+    assert found(intake, CLERK, "路灯") == [lamp.case_id]
+    known = set(statements)
+    assert found(intake, CLERK, "大门") == [gate.case_id]
+    assert set(statements) == known
 
 
 def test_a_longer_word_stands_in_one_piece(intake: Intake) -> None:
