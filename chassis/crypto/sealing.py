@@ -14,9 +14,9 @@ from datetime import datetime
 from hashlib import sha256
 from pathlib import Path
 from secrets import token_bytes
-from typing import NamedTuple
 from uuid import UUID
 
+import msgspec
 from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
@@ -40,7 +40,7 @@ class UnsealableError(RuntimeError):
     """A value cannot be decrypted: it was changed or moved, or its key is unknown."""
 
 
-class ColumnRef(NamedTuple):
+class ColumnRef(msgspec.Struct, frozen=True):
     """The table, row and column in which an encrypted value is stored."""
 
     table: str
@@ -122,14 +122,11 @@ class Vault:
 
     def open(self, sealed: bytes, column_ref: ColumnRef) -> str:
         """Decrypt a value that was stored at `column_ref`. Raises: UnsealableError."""
-        length = 3 * _NUMBER_BYTES if sealed.startswith(_OF_PERIOD) else _NUMBER_BYTES
-        header, nonce = sealed[:length], sealed[length : length + _NONCE_BYTES]
+        start = 3 * _NUMBER_BYTES if sealed.startswith(_OF_PERIOD) else _NUMBER_BYTES
+        header, end = sealed[:start], start + _NONCE_BYTES
         try:
-            return (
-                self._get_cipher(header)
-                .decrypt(nonce, sealed[length + _NONCE_BYTES :], column_ref.data)
-                .decode()
-            )
+            cipher = self._get_cipher(header)
+            return cipher.decrypt(sealed[start:end], sealed[end:], column_ref.data).decode()
         except (InvalidTag, ValueError) as error:
             raise UnsealableError("the value was changed or moved") from error
 

@@ -29,7 +29,7 @@ class HomeTenure(StrEnum):
     TENANT = "tenant"  # 租住
 
 
-class PersonFacts(msgspec.Struct, frozen=True, kw_only=True):
+class PersonFacts(msgspec.Struct, frozen=True, kw_only=True, cache_hash=True):
     """A person's circumstances, care needs and emergency contact; null where nothing is known.
 
     `on_allowance` stands for 低保 or 特困, and `needs_power` for depending on powered medical equipment.

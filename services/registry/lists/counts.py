@@ -1,6 +1,6 @@
 """Counts selected residents by grid and by group."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
 from operator import attrgetter
 
@@ -28,16 +28,16 @@ def count_people(people: Iterable[SelectedPerson]) -> ResidentCounts:
 
 
 def _count_groups(people: Sequence[SelectedPerson]) -> ResidentNumbers:
-    facts = [each.facts for each in people]
+    facts, ages = (Counter(map(attrgetter(name), people)).items() for name in ("facts", "age"))
     very_old = [each.facts for each in people if each.age >= _VERY_OLD]
     return ResidentNumbers(
         people=len(people),
         households=len({each.household for each in people}),
-        under_18=sum(each.age < _ADULT for each in people),
-        from_60=sum(each.age >= _ELDER for each in people),
+        under_18=sum(number for age, number in ages if age < _ADULT),
+        from_60=sum(number for age, number in ages if age >= _ELDER),
         from_80=len(very_old),
         from_80_alone=sum(bool(each.lives_alone) for each in very_old),
-        hukou_elsewhere=sum(each.hukou is Hukou.ELSEWHERE for each in facts),
-        tenants=sum(each.tenure is HomeTenure.TENANT for each in facts),
-        **{need: sum(filter(None, map(attrgetter(need), facts))) for need in CARE_NEEDS},
+        hukou_elsewhere=sum(number for each, number in facts if each.hukou is Hukou.ELSEWHERE),
+        tenants=sum(number for each, number in facts if each.tenure is HomeTenure.TENANT),
+        **{need: sum(number for each, number in facts if getattr(each, need)) for need in CARE_NEEDS},
     )

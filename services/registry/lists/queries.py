@@ -35,7 +35,7 @@ from services.registry.lists.rows import read_rows
 from services.registry.places.organisation.repository import list_places_on
 from services.registry.residents.people.authority import may_view, require_served_community
 from services.registry.residents.people.facts import FACTS
-from services.registry.residents.people.selection import SelectedPerson, has_facts, select_people
+from services.registry.residents.people.selection import SelectedPerson, filter_by_facts, select_people
 
 # Leaves room for the reply's envelope.
 MAX_LIST_BYTES = MAX_MESSAGE_BYTES - 1024
@@ -87,16 +87,16 @@ def count_residents(database: Database, principal: Principal, query: CountReside
         group = _select_own_residents(connection, principal, without_facts, today=today)
         matching = filter_by_approval(connection, group, wanted)
     if wanted != PeopleFilter():
-        without_needs = replace(wanted, needs=())
-        subgroup = [each for each in group if has_facts(each.facts, without_needs)]
+        subgroup = filter_by_facts(group, replace(wanted, needs=()))
         _log_count(database, principal, _find_identifiable(group) + _find_identifiable(subgroup))
-    return count_people([each for each in matching if has_facts(each.facts, wanted)])
+    return count_people(filter_by_facts(matching, wanted))
 
 
 def _find_identifiable(people: list[SelectedPerson]) -> list[SelectedPerson]:
     """Return the people in grids with so few matches that a count could identify them."""
-    sizes = Counter(each.grid for each in people)
-    return [each for each in people if sizes[each.grid] < _SMALLEST_ANONYMOUS_GROUP]
+    sizes = Counter([each.grid for each in people])
+    small = {grid for grid, size in sizes.items() if size < _SMALLEST_ANONYMOUS_GROUP}
+    return [each for each in people if each.grid in small]
 
 
 def _log_count(database: Database, principal: Principal, people: list[SelectedPerson]) -> None:

@@ -51,7 +51,7 @@ def read_rows(
     records = {row["person_id"]: row for row in iter_yielding(found)}
     reported = _find_reported_departures(connection, people)
     # Somebody may have left or been deleted since the selection.
-    present = (each for each in people if each.person_id in records)
+    present = (each for each in sorted(people) if each.person_id in records)
     return tuple(
         _make_row(
             each,

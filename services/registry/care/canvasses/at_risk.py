@@ -38,7 +38,7 @@ def find_people_at_risk(
 
     Regular visits to a household count for its oldest member.
     """
-    people = select_people(connection, PeopleFilter(), within=buildings, today=today)
+    people = sorted(select_people(connection, PeopleFilter(), within=buildings, today=today))
     oldest = {each.household: each.person_id for each in reversed(people)}
     rows = connection.execute(_IN_CARE, {"grids": list({each.grid for each in people})})
     in_care = {person_id or oldest.get(household) for person_id, household in rows}

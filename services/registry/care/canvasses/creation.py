@@ -54,6 +54,7 @@ def _select_targets(
     doors = repository.list_doors(uow.connection, buildings)
     if canvass.subject is CanvassSubject.DOORS:
         return [target(target_id=uuid7(), building=doors[each], household=each) for each in doors]
+    selected = select_people(uow.connection, people, within=buildings, today=to_local_day(uow.now))
     return [
         target(
             target_id=uuid7(),
@@ -61,6 +62,6 @@ def _select_targets(
             household=each.household,
             person_id=each.person_id,
         )
-        for each in select_people(uow.connection, people, within=buildings, today=to_local_day(uow.now))
+        for each in sorted(selected)
         if each.household in doors
     ]

@@ -45,7 +45,7 @@ def decrypt_person(row: Any, vault: Vault) -> Person:
 
 def decrypt_column(sealed: bytes | None, person_id: UUID | str, column: str, vault: Vault) -> Any:
     """Decrypt one column. Raises: UnsealableError."""
-    return None if sealed is None else vault.open(bytes(sealed), ColumnRef(TABLE, person_id, column))
+    return None if sealed is None else vault.open(sealed, ColumnRef(TABLE, person_id, column))
 
 
 def compute_indexes(person: Person, vault: Vault) -> dict[str, tuple[bytes, ...]]:

@@ -1,7 +1,10 @@
 """Selects residents by a filter. Facts are encrypted and have no index, so they are compared here."""
 
-from collections.abc import Collection
+from collections import Counter
+from collections.abc import Collection, Sequence
 from datetime import date
+from functools import cache
+from math import inf
 from uuid import UUID
 
 import msgspec
@@ -19,7 +22,8 @@ from services.registry.residents.people.sealed import decrypt_column
 from services.registry.residents.people.settings import get_person_settings
 
 _ID_NUMBER_LENGTH = 18
-# OFFSET 0 keeps the planner to the indexes: it would otherwise scan the whole district.
+# OFFSET 0 keeps the planner to the indexes: it would otherwise scan the whole district. It finds persons
+# sooner in the order of their ids.
 _RESIDENTS = sa.text("""
 WITH RECURSIVE below AS (
     SELECT code, tier, place_above(code, 'grid') AS grid,
@@ -31,24 +35,26 @@ WITH RECURSIVE below AS (
     FROM below, LATERAL (SELECT code, tier FROM place WHERE parent = below.code OFFSET 0) p
     WHERE below.tier <> 'household'
 )
-SELECT CAST(p.person_id AS text), code, grid, p.birthday, p.facts, CASE WHEN :by_sex THEN p.id_number END,
-       p.occupants = 1 AS is_only_occupant
-FROM below, LATERAL (
-    SELECT r.person_id, birthday, facts, id_number, count(*) OVER () AS occupants FROM residence r, LATERAL (
-        SELECT birthday, facts, id_number FROM person
-        WHERE person_id = r.person_id AND died_on IS NULL OFFSET 0
-    ) living WHERE household = code AND valid_to IS NULL
-) p
-WHERE tier = 'household' AND is_wanted AND date_part('year', p.birthday) BETWEEN :first_year AND :last_year
-ORDER BY code COLLATE "C", p.birthday, p.person_id
+SELECT code, grid, CAST(home.person_id AS text), birthday, facts, CASE WHEN :by_sex THEN id_number END
+FROM (
+    SELECT code, grid, person_id
+    FROM below, LATERAL (
+        SELECT person_id FROM residence WHERE household = code AND valid_to IS NULL OFFSET 0
+    ) r
+    WHERE tier = 'household' AND is_wanted ORDER BY person_id
+) home, LATERAL (
+    SELECT birthday, facts, id_number FROM person
+    WHERE person_id = home.person_id AND died_on IS NULL OFFSET 0
+) living
 """)
 
 
-class SelectedPerson(msgspec.Struct, frozen=True, gc=False):
-    """A resident whom a filter selects; `age` is that on the filter's day."""
+class SelectedPerson(msgspec.Struct, frozen=True, gc=False, order=True):
+    """A selected resident, with the `age` on the filter's day. They sort by home, oldest first."""
 
-    person_id: UUID
     household: str
+    birthday: date
+    person_id: UUID
     grid: str
     age: int
     facts: PersonFacts
@@ -57,7 +63,7 @@ class SelectedPerson(msgspec.Struct, frozen=True, gc=False):
 def select_people(
     connection: Connection, wanted: PeopleFilter, *, within: Collection[str], today: date
 ) -> list[SelectedPerson]:
-    """Return the living residents who match a filter, by household and oldest first.
+    """Return the living residents who match a filter, in no particular order.
 
     `within` are the places that the caller may see, such as a community or some grids. A filter for a place
     outside them selects nobody. Raises: Forbidden for a filter by approvals, which only lists apply.
@@ -65,30 +71,25 @@ def select_people(
     if wanted.service or wanted.approved is not msgspec.UNSET:
         raise Forbidden("only the service centre's clerks can list who is approved for a service")
     vault, day = get_person_settings().vault, wanted.age_on or today
-    params = {
-        "within": list(within),
-        "place": wanted.place,
-        "by_sex": bool(wanted.sex),
-        "first_year": 0 if wanted.max_age is None else day.year - wanted.max_age - 1,
-        "last_year": day.year - (wanted.min_age or 0),
-    }
+    params = {"within": list(within), "place": wanted.place, "by_sex": bool(wanted.sex)}
     rows = connection.execute(_RESIDENTS, params).all()
-    left_alone = find_left_alone(connection, [UUID(row[0]) for row in rows if row.is_only_occupant])
-    selected = []
-    for key, household, grid, birthday, sealed, id_number, is_only_occupant in iter_yielding(rows):
-        age = compute_age(birthday, day)
-        if age < (wanted.min_age or 0) or (wanted.max_age is not None and age > wanted.max_age):
+    occupants = Counter([row[0] for row in rows])
+    left_alone = find_left_alone(connection, [UUID(row[2]) for row in rows if occupants[row[0]] == 1])
+    # Most people share their facts with many others.
+    decode = cache(decode_facts)
+    youngest, oldest = wanted.min_age or 0, inf if wanted.max_age is None else wanted.max_age
+    people = []
+    for household, grid, key, birthday, sealed, id_number in iter_yielding(rows):
+        if not youngest <= (age := compute_age(birthday, day)) <= oldest:
             continue
         # Decryption needs the id as text; the standard library's conversions would cost as much again.
-        person_id = msgspec.convert(key, UUID)
-        facts = decode_facts(decrypt_column(sealed, key, FACTS, vault))
-        if is_only_occupant and person_id in left_alone:
+        person_id, facts = msgspec.convert(key, UUID), decode(decrypt_column(sealed, key, FACTS, vault))
+        if left_alone and person_id in left_alone:
             facts = replace(facts, lives_alone=True)
-        if wanted.sex and facts.sex is None:
-            facts = replace(facts, sex=read_sex_from_number(id_number, person_id))
-        if has_facts(facts, wanted):
-            selected.append(SelectedPerson(person_id, household, grid, age, facts))
-    return selected
+        if id_number and facts.sex is None:
+            facts = replace(facts, sex=read_sex_from_number(id_number, key))
+        people.append(SelectedPerson(household, birthday, person_id, grid, age, facts))
+    return filter_by_facts(people, wanted)
 
 
 def compute_age(birthday: date, day: date) -> int:
@@ -96,7 +97,7 @@ def compute_age(birthday: date, day: date) -> int:
     return day.year - birthday.year - ((day.month, day.day) < (birthday.month, birthday.day))
 
 
-def read_sex_from_number(sealed: bytes | None, person_id: UUID) -> Sex | None:
+def read_sex_from_number(sealed: bytes | None, person_id: UUID | str) -> Sex | None:
     """Return the sex that an encrypted identity number states (GB 11643-1999); other documents state none."""
     number = decrypt_column(sealed, person_id, "id_number", get_person_settings().vault)
     if number is None or len(number) != _ID_NUMBER_LENGTH:
@@ -104,8 +105,13 @@ def read_sex_from_number(sealed: bytes | None, person_id: UUID) -> Sex | None:
     return Sex.MALE if number[-2] in "13579" else Sex.FEMALE
 
 
-def has_facts(facts: PersonFacts, wanted: PeopleFilter) -> bool:
-    """Return whether facts meet a filter's conditions on them."""
+def filter_by_facts(people: Sequence[SelectedPerson], wanted: PeopleFilter) -> list[SelectedPerson]:
+    """Return the people who meet a filter's conditions on their facts."""
+    fitting = {facts for facts in {each.facts for each in people} if _has_facts(facts, wanted)}
+    return [each for each in people if each.facts in fitting]
+
+
+def _has_facts(facts: PersonFacts, wanted: PeopleFilter) -> bool:
     combine = any if wanted.any_need else all
     return (
         wanted.sex in (None, facts.sex)
