@@ -49,9 +49,11 @@ SELECT EXISTS (SELECT FROM reorganisation
                WHERE state = 'elected' AND effective_on <= (cell_now() AT TIME ZONE 'Asia/Shanghai')::date)
 """)
 _COUNT_IN_FORCE = sa.text("SELECT count(in_force_on) FROM reorganisation")
+_ABOVE_DOORWAYS = "WHERE tier IN ('district', 'street', 'community', 'grid', 'building') ORDER BY code"
 _HOUSEHOLDS = sa.text("""
-SELECT doorway.parent, count(*) FROM place home JOIN place doorway ON doorway.code = home.parent
-WHERE home.tier = 'household' AND home.valid_to IS NULL GROUP BY 1
+SELECT doorway.parent, CAST(sum(homes) AS integer) FROM (
+    SELECT parent, count(*) AS homes FROM place WHERE tier = 'household' AND valid_to IS NULL GROUP BY 1
+) counted JOIN place doorway ON doorway.code = counted.parent GROUP BY 1
 """)
 
 
@@ -82,7 +84,7 @@ def count_in_force(connection: Connection) -> int:
 
 def load_district(connection: Connection) -> District:
     """Load the current state of the district."""
-    places = PlaceStore.read(connection, "WHERE tier NOT IN ('doorway', 'household')", {})
+    places = PlaceStore.read(connection, _ABOVE_DOORWAYS, {})
     listed = Listings.read(connection, "WHERE removed_because IS NULL ORDER BY name, listing_id", {})
     planned = (each.definition for each in Versions.read(connection, "WHERE number IS NULL", {}))
     return District(

@@ -59,7 +59,9 @@ WITH shared AS (
     SELECT count(DISTINCT coalesce(household, p.person_id::text)) AS households,
         (array_agg(p.person_id ORDER BY household, p.person_id))[1 : 50] AS holders
     FROM person p LEFT JOIN residence r ON r.person_id = p.person_id AND r.valid_to IS NULL
-    WHERE phone_index IS NOT NULL AND died_on IS NULL AND (household IS NOT NULL
+    WHERE phone_index IN (
+        SELECT phone_index FROM person WHERE phone_index IS NOT NULL GROUP BY 1 HAVING count(*) > 1
+    ) AND died_on IS NULL AND (household IS NOT NULL
         OR p.person_id IN (SELECT person_id FROM ownership WHERE valid_to IS NULL))
     GROUP BY phone_index
 )

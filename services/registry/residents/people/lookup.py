@@ -137,10 +137,10 @@ def _find_persons(connection: Connection, reach: _Reach, text: str) -> Matches:
 def _find_by_phone_ending(connection: Connection, reach: _Reach, digits: str) -> Sequence[UUID]:
     vault = get_person_settings().vault
     return [
-        person_id
+        UUID(key)
         for place in reach.places
-        for person_id, sealed in reads.iter_encrypted_phones(connection, place)
-        if decrypt_column(sealed, person_id, "phone", vault).endswith(digits)
+        for key, sealed in reads.list_encrypted_phones(connection, place)
+        if decrypt_column(sealed, key, "phone", vault).endswith(digits)
     ]
 
 

@@ -48,10 +48,10 @@ def find_by_name(connection: Connection, places: Iterable[str], text: str) -> Ma
     whole: list[UUID] = []
     partial: list[UUID] = []
     for place in places:
-        for person_id, sealed in reads.iter_encrypted_names(connection, place):
-            name = fold_name(decrypt_column(sealed, person_id, "name", vault))
+        for key, sealed in reads.list_encrypted_names(connection, place):
+            name = fold_name(decrypt_column(sealed, key, "name", vault))
             if wanted in name:
-                (whole if name == wanted else partial).append(person_id)
+                (whole if name == wanted else partial).append(UUID(key))
     return Matches(whole, partial) if whole else Matches(partial)
 
 

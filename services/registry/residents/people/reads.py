@@ -1,6 +1,6 @@
 """Read-only queries about persons."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from typing import Any
 from uuid import UUID
@@ -42,15 +42,20 @@ SELECT place_above(place, 'community') FROM (
     UNION ALL SELECT 4, community, made_at::date FROM roll_ruling WHERE person_id = :person_id AND is_addition
 ) AS places ORDER BY rank, valid_from DESC LIMIT 1
 """)
+# OFFSET 0 and the array keep the planner to the indexes: it would otherwise scan the whole district.
 _COLUMN_WITHIN = """
 WITH RECURSIVE below AS (
-    SELECT code FROM place WHERE code = :place AND tier <> 'street'
-    UNION ALL SELECT p.code FROM place p JOIN below ON p.parent = below.code
+    SELECT code, tier FROM place WHERE code = :place AND tier <> 'street'
+    UNION ALL SELECT p.code, p.tier
+    FROM below, LATERAL (SELECT code, tier FROM place WHERE parent = below.code OFFSET 0) p
+    WHERE below.tier <> 'household'
 )
-SELECT person_id, {column} FROM person WHERE {column} IS NOT NULL AND person_id IN (
-    SELECT person_id FROM residence JOIN below ON below.code = residence.household
-    UNION SELECT person_id FROM ownership JOIN property_unit USING (unit_id) JOIN below ON below.code = place
-) ORDER BY birthday, person_id
+SELECT CAST(person_id AS text) AS key, {column} FROM person
+WHERE {column} IS NOT NULL AND person_id = ANY(ARRAY(
+    SELECT person_id FROM residence WHERE household = ANY(ARRAY(SELECT code FROM below))
+    UNION ALL
+    SELECT person_id FROM ownership JOIN property_unit USING (unit_id) JOIN below ON below.code = place
+)) ORDER BY birthday, person_id
 """
 _NAMES, _PHONES = (sa.text(_COLUMN_WITHIN.format(column=each)) for each in ("name", "phone"))
 _WITH_NUMBER = sa.text(
@@ -101,16 +106,14 @@ def list_page(
     return connection.execute(query.order_by(*order).limit(limit)).mappings().all()
 
 
-def iter_encrypted_names(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:
-    """Yield the encrypted names of everyone who has lived or owned property within a place."""
-    for person_id, name in connection.execute(_NAMES, {"place": place}):
-        yield person_id, bytes(name)
+def list_encrypted_names(connection: Connection, place: str) -> Sequence[sa.Row[str, bytes]]:
+    """Return the id, as text, and the encrypted name of everyone who has lived or owned within a place."""
+    return connection.execute(_NAMES, {"place": place}).all()
 
 
-def iter_encrypted_phones(connection: Connection, place: str) -> Iterator[tuple[UUID, bytes]]:
-    """Yield the encrypted phone numbers of the same persons as `iter_encrypted_names`."""
-    for person_id, phone in connection.execute(_PHONES, {"place": place}):
-        yield person_id, bytes(phone)
+def list_encrypted_phones(connection: Connection, place: str) -> Sequence[sa.Row[str, bytes]]:
+    """Return the same as `list_encrypted_names`, with phone numbers."""
+    return connection.execute(_PHONES, {"place": place}).all()
 
 
 def find_by_number(connection: Connection, indexes: Iterable[bytes]) -> Sequence[UUID]:
