@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import aggregate_order_by
 
-from chassis.data.sql import Query, equals_any, execute_unprepared, inline
+from chassis.data.sql import Query, array_of, equals_any, execute_unprepared, inline
 from chassis.local_time import to_local_day
 from contracts.intake.views.bulletin import REST, BulletinPlace, BulletinProblem, CaseNumber
 from contracts.intake.views.recurring import HotPlace, ProblemStep
@@ -114,6 +114,7 @@ def _select_problems(reading: Reading) -> Query:
         .outerjoin(estates, estates.c.case_id == c.case_id)
         .outerjoin(models.cases, f.case_id == c.case_id)
         .where(member.status.is_distinct_from(inline(ProblemStep.DISMISSED)))
+        .where(member.problem_id == sa.any_(array_of(_select_recent_problems())))
         .where(~c.is_private, c.reported_at < sa.bindparam("until"))
         .group_by(member.problem_id, member.status)
         .having(count >= inline(MIN_CASES), new > inline(0))
@@ -126,6 +127,14 @@ def _select_problems(reading: Reading) -> Query:
         .outerjoin_from(page, cases, cases.c.case_id == page.c.example_id)
         .order_by(page.c.new.desc(), page.c.cases.desc(), page.c.problem_id)
     )
+
+
+def _select_recent_problems() -> Query:
+    """Select the problems with a report in the period, without looking up the older cases of any."""
+    member, at = select_members().c, cases.c.reported_at
+    of_period = sa.select(cases.c.case_id).where(at >= sa.bindparam("since"), at < sa.bindparam("until"))
+    has_report = sa.func.bool_or(member.case_id.in_(of_period.correlate(None)))
+    return sa.select(member.problem_id).group_by(member.problem_id).having(has_report)
 
 
 def _build_problem(reading: Reading, row: sa.Row[Any]) -> BulletinProblem:

@@ -6,6 +6,7 @@ step of one case changes what another adds.
 """
 
 from datetime import date, datetime, time
+from functools import lru_cache
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
@@ -64,6 +65,8 @@ def _select_verdicts(since: date) -> Query:
     return sa.select(sa.union_all(sa.select(ratings), visits).subquery())
 
 
+# A bulletin or a cockpit asks for several scopes of the same days.
+@lru_cache(maxsize=16)
 def _select_changes(since: date, until: date) -> sa.CTE:
     """Select the period's cases whose rating is added, or whose return visits are replaced.
 
