@@ -80,9 +80,15 @@ def test_a_bulletin_tells_what_became_of_the_reports_and_who_missed_a_limit(inta
     assert_adds_up(bulletin)
     assert (bulletin.district, bulletin.weights, bulletin.ways) == ("矿区", None, ())
     assert asdict(bulletin.volume) == {
-        "received": 5, "merged": 0, "cancelled": 1,
-        "assigned": 3, "spot": 0, "other": 1,
-        "closed": 1, "open": 2, "refused": 1,
+        "received": 5,
+        "merged": 0,
+        "cancelled": 1,
+        "assigned": 3,
+        "spot": 0,
+        "other": 1,
+        "closed": 1,
+        "open": 2,
+        "refused": 1,
     }
     assert [(each.source, each.reported) for each in bulletin.sources] == [
         (Source.RESIDENT, 3),
