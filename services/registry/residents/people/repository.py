@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import date
+from functools import partial
 from typing import Any, ClassVar
 from uuid import UUID
 
@@ -78,7 +79,7 @@ _CORRECTIONS_AT_HOME = sa.text(
     "SELECT person_id, correction_id, earlier FROM person_correction JOIN residence USING (person_id) "
     "WHERE household = ANY(:homes) AND valid_to IS NULL"
 )
-_EARLIER = ColumnRef(corrections.name, UUID(int=0), "earlier")
+_locate_earlier = partial(ColumnRef, corrections.name, column="earlier")
 _QUEUE_REVIEWS = """
 INSERT INTO account_review (person_id, signed_out) SELECT person_id, cause IS NOT NULL
 FROM json_to_recordset(%(rows)s::json) AS change (person_id uuid, cause text)
@@ -101,7 +102,7 @@ class Corrections(TableJournal[Correction], table=corrections):
     def to_row(cls, value: Correction) -> dict[str, Any]:
         """Encrypt the earlier values."""
         text = msgspec.json.encode(value.earlier).decode()
-        sealed = get_person_settings().vault.seal(text, _EARLIER._replace(row=value.correction_id))
+        sealed = get_person_settings().vault.seal(text, _locate_earlier(value.correction_id))
         return super().to_row(value) | {"earlier": sealed}
 
 
@@ -228,7 +229,7 @@ def list_former_facts(connection: Connection, homes: Collection[str]) -> dict[UU
 
 
 def _open_earlier(row: sa.Row[Any]) -> Earlier:
-    text = get_person_settings().vault.open(bytes(row.earlier), _EARLIER._replace(row=row.correction_id))
+    text = get_person_settings().vault.open(bytes(row.earlier), _locate_earlier(row.correction_id))
     return msgspec.json.decode(text, type=Earlier)
 
 
