@@ -318,15 +318,17 @@ def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
         is_held = sa.and_(c.lead == inline(COMMUNITY_WORK), json_at(c.privacy, "unread") == inline("true"))
         yield sa.or_(_IS_PRIVATE_DANGER, is_held).is_not(sa.true())
     if sought is not None and (visibility.department or not visibility.roles.isdisjoint(STAFF)):
-        has_number = sa.and_(*(contains(c.number, listing, index) for index in range(len(sought.words))))
+        has_number = sa.and_(
+            *(contains(c.number, listing.bind(f"word_{index}")) for index in range(len(sought.words)))
+        )
         # The centre's search reads originals, which an accused dispatcher may not, even as their rescuer.
         is_handled = is_handled_by(visibility) & (~IS_CONFIDENTIAL if visibility.confidential else sa.true())
         yield sa.or_(is_in_audience(visibility), is_handled, is_overseen_by(visibility), has_number)
 
 
-def contains(text: Expression, listing: Listing, index: int) -> Condition:
-    """Return the condition that a text contains the search word with this index."""
-    return sa.func.strpos(text, listing.bind(f"word_{index}")) > inline(0)
+def contains(text: Expression, word: Expression | str) -> Condition:
+    """Return the condition that a text contains a word."""
+    return sa.func.strpos(text, word) > inline(0)
 
 
 def follows_cursor(table: sa.Table, order: PageOrder) -> Condition:

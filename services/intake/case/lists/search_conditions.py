@@ -94,7 +94,7 @@ def contains_words(listing: Listing, row: IndexRow = _ROW) -> Condition:
     found = []
     for index, word in enumerate(listing.sought.words):
         columns = (text, number, address) if may_be_case_number(word) else (text, address)
-        found.append(sa.or_(*(contains(column, listing, index) for column in columns)))
+        found.append(sa.or_(*(contains(column, listing.bind(f"word_{index}")) for column in columns)))
     return sa.and_(*found)
 
 

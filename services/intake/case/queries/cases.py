@@ -1,7 +1,7 @@
 """Query handlers for cases, with their permission checks."""
 
 import time
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 import msgspec
@@ -403,7 +403,7 @@ def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.Unset
 def _summarise(case: Case, wait: Wait | None, principal: Principal) -> CaseSummary:
     disclosure = find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
     mine = case.is_reported_by(principal.account)
-    fields = collect_summary_fields(hide_unreadable(case, disclosure), disclosure, wait) | {
+    fields: dict[str, Any] = collect_summary_fields(hide_unreadable(case, disclosure), disclosure, wait) | {
         "traits": case.classification.stated_traits or msgspec.UNSET,
         "is_private": case.restriction.is_private,
         "mine": mine,
