@@ -129,9 +129,9 @@ test('a page reads again after a break, but not after an end that was announced'
 })
 
 const [CASE, ORDER, MAIN_CASE, VOTE, OTHER] = [uuid(), uuid(), uuid(), uuid(), uuid()]
-const LISTS = ['/desks/dangers', '/something-new']
+const LISTS = ['/desks/dangers', '/something-new', `/department/orders/${ORDER}/notes`]
 const OF_CASE = [`/cases/${CASE}`, `/cases/${CASE}/timeline`]
-const OF_ORDER = [`/department/orders/${ORDER}`, `/department/orders/${ORDER}/notes`]
+const OF_ORDER = [`/department/orders/${ORDER}`, `/department/orders/${ORDER}/drafts`]
 const OF_VOTES = ['/votes?limit=20', `/votes/${VOTE}`]
 const ADDRESSES = [...LISTS, ...OF_CASE, ...OF_ORDER, ...OF_VOTES, '/reference/departments']
 

@@ -34,8 +34,11 @@ const INDEPENDENT = [
   '/topics/subjects',
 ]
 const DECISIONS = /^\/(assemblies|consultations|elections|hearings|topics|votes|me\/(elections|votes))\b/
-/** Matches the address of a single case or order, or of a part of one, and captures its id. */
-const RECORD = /^\/(?:cases|nearby|orders|department\/orders)\/([\da-f-]{36})/
+/**
+ * Matches the address of a single case or order, or of a part of one, and captures its id. No event names an order's
+ * notes, so they count as a list.
+ */
+const RECORD = /^\/(?:cases|nearby|orders|department\/orders(?!.*\/notes))\/([\da-f-]{36})/
 const IDS = /[\da-f]{8}-[\da-f-]{27}/g
 
 const recordOf = ({ address }: OpenQuery): string | undefined => RECORD.exec(address())?.[1]
