@@ -31,9 +31,13 @@ def _sign_bundles(database: Database) -> None:
     bundle_timers.sign_all(database, load_signing_key())
 
 
-# Only the opening and the closing of a vote are due to the second.
+# Only the opening, the end of online voting and the closing are due to the second.
 _NEXT_STEP = sa.text("""
-SELECT min(CASE state WHEN 'noticed' THEN opens_at ELSE closes_at END)
+SELECT min(CASE
+    WHEN state = 'noticed' THEN opens_at
+    WHEN online_until > cell_now() THEN least(online_until, closes_at)
+    ELSE closes_at
+END)
 FROM vote WHERE state IN ('noticed', 'open', 'extended')
 """)
 
