@@ -21,12 +21,11 @@ type ByProcess = dict[str, float]
 def run(options: Options) -> Iterator[Row]:
     """Measure the given cells, or else a new one of each checkout. Ratios are of the first to the others."""
     with ExitStack() as stack, options.display.stage("Nobody has used the cell for a minute"):
-        cells = {each.name: Cell(each) for each in options.cells} or {
-            str(options.against) if name == "other" else name: stack.enter_context(
-                against.run_side(side, prometheus=True)
-            )
-            for name, side in against.list_sides(options.against).items()
-        }
+        cells = {each.name: Cell(each) for each in options.cells}
+        if not cells:
+            for name, side in against.list_sides(options.against).items():
+                label = str(options.against) if name == "other" else name
+                cells[label] = stack.enter_context(against.run_side(side, prometheus=True))
         spent, held = _measure({name: _list_pids(cell) for name, cell in cells.items()})
     print_by_process(options.display, "CPU ms a second", spent)
     print_by_process(options.display, "MB", held)
