@@ -170,5 +170,5 @@ test('while reports keep coming, the lists are read each second, and once more a
     await wait(0.25)
   }
   await wait(10)
-  expect(listReads()).toEqual(LISTS.flatMap(address => Array(6).fill(address)))
+  expect(listReads()).toEqual(LISTS.flatMap(address => Array(6).fill(address)).sort())
 })
