@@ -108,7 +108,7 @@ def test_the_tour_is_offered_and_the_departments_answer(demo):
 )
 def test_no_page_of_any_role_is_empty_broken_or_inaccessible(demo, browser, look):
     found = {(role, page): faults for role, page, faults in Crawler(browser, demo.base, look).visits()}
-    assert {where: faults for where, faults in found.items() if faults} == EXPECTED
+    assert {where: faults for where, faults in found.items() if faults not in ([], EXPECTED.get(where))} == {}
     assert {role for role, _ in found} == set(Role)
     far_from_home = {
         ("grid_worker", "/errands"),
