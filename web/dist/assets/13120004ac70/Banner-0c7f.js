@@ -1,1 +1,0 @@
-import{Ai as e,Ki as t,Tt as n,Ui as r,ga as i,wi as a,xi as o}from"./common-b544.js";var s={class:`proposal`},c=n(e({__name:`Banner`,props:{text:{}},setup(e){return(n,c)=>(r(),a(`p`,s,[o(`strong`,null,i(e.text),1),t(n.$slots,`default`,{},void 0,!0)]))}}),[[`__scopeId`,`data-v-0c7f5889`]]);export{c as t};

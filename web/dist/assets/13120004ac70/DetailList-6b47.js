@@ -1,1 +1,0 @@
-import{Ai as e,Gi as t,Tt as n,Ui as r,_i as i,ga as a,wi as o,xi as s}from"./common-b544.js";var c=n(e({__name:`DetailList`,props:{items:{}},setup(e){return(n,c)=>(r(),o(`dl`,null,[(r(!0),o(i,null,t(e.items.filter(([,e])=>e),([e,t])=>(r(),o(`div`,{key:e},[s(`dt`,null,a(e),1),s(`dd`,null,a(t),1)]))),128))]))}}),[[`__scopeId`,`data-v-6b473739`]]);export{c as t};

@@ -1,1 +1,0 @@
-import{Ai as e,Ki as s,Ni as n,Si as r,Ui as i,fa as a,yi as o}from"./common-b544.js";import{t}from"./phoneBar-83fb.js";var c=e({__name:`InPhoneBar`,props:{stays:{type:Boolean}},setup(e){let c=n(t,void 0);return(n,t)=>a(c)&&!e.stays?(i(),r(o,{key:0,to:a(c)},[s(n.$slots,`default`)],8,[`to`])):s(n.$slots,`default`,{},void 0,void 0,1)}});export{c as t};

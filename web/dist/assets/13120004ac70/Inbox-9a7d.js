@@ -1,1 +1,0 @@
-import{Ai as e,Si as i,Ui as r}from"./common-b544.js";import{n,t}from"./TodoPage-22f0.js";var a=e({__name:`Inbox`,setup(e){return n(),(e,n)=>(r(),i(t))}});export{a as default};

@@ -1,1 +1,0 @@
-import{Ai as e,Ci as a,Si as n,Ui as r,fa as i}from"./common-b544.js";import{t}from"./IncidentNews-7222.js";import{y as o}from"./phone-5ba8.js";var s=e({__name:`IncidentNote`,props:{id:{},building:{}},setup(e){let s=o(()=>e.id);return(o,c)=>i(s)?(r(),n(t,{key:0,incident:i(s),building:e.building},null,8,[`incident`,`building`])):a(``,!0)}});export{s as default};

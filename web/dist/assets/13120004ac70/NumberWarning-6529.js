@@ -1,2 +1,0 @@
-import{Ai as e,Ci as l,Tt as n,Ui as r,bi as i,fa as a,ga as o,ht as s,wi as c}from"./common-b544.js";import{t}from"./personalNumbers-a8cb.js";var u={key:0,role:`status`},d=n(e({__name:`NumberWarning`,props:{texts:{}},setup(e){let n=e,d=i(()=>t(n.texts.join(`
-`)));return(e,n)=>d.value.length?(r(),c(`p`,u,o(a(s).hasNumber(d.value)),1)):l(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{d as t};

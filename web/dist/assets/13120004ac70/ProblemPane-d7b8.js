@@ -1,1 +1,0 @@
-import{Ai as e,Si as a,Ui as n,fa as r}from"./common-b544.js";import{z as i}from"./controls-bff6.js";import{t}from"./Problem-657b.js";var o=e({__name:`ProblemPane`,props:{todo:{}},emits:[`done`],setup(e){let o=i();return(i,s)=>(n(),a(t,{id:e.todo.subject_id,onChanged:s[0]||=e=>r(o)()},null,8,[`id`]))}});export{o as default};

@@ -1,1 +1,0 @@
-import{Ai as e,Ki as t,Ui as n,gi as r,wi as i}from"./common-b544.js";var a=[`href`],o=e({__name:`RowLink`,props:{to:{}},setup(e){let o=e,s=()=>location.hash=o.to;return(o,c)=>(n(),i(`a`,{href:`#${e.to}`,onClick:r(s,[`prevent`,`stop`])},[t(o.$slots,`default`)],8,a))}});export{o as t};

@@ -1,1 +1,0 @@
-import{Ai as e,Ui as o,fa as n,ga as r,wi as i,xi as a}from"./common-b544.js";import{t}from"./words-fd75.js";var s={role:`status`},c=e({__name:`SignInCode`,props:{code:{}},setup(e){return(c,l)=>(o(),i(`p`,s,[a(`strong`,null,r(e.code?n(t).code(e.code):n(t).noCodes),1)]))}});export{c as default};

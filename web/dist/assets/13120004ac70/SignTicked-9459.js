@@ -1,1 +1,0 @@
-import{Ai as e,Si as r,Ui as n}from"./common-b544.js";import{t}from"./SignButton-660a.js";var i=e({__name:`SignTicked`,props:{todos:{}},emits:[`done`],setup(e,{emit:i}){let a=i;return(i,o)=>(n(),r(t,{ids:e.todos.map(e=>e.order_id),onSigned:o[0]||=e=>a(`done`,e)},null,8,[`ids`]))}});export{i as default};

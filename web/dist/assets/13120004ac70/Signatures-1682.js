@@ -1,1 +1,0 @@
-import{Ai as e,Gi as t,Tt as n,Ui as r,_i as i,ga as a,wi as o}from"./common-b544.js";var s=n(e({__name:`Signatures`,props:{lines:{}},setup(e){return(n,s)=>(r(),o(`ul`,null,[(r(!0),o(i,null,t(e.lines,(e,t)=>(r(),o(`li`,{key:t},a(e),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

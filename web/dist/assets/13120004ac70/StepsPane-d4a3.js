@@ -1,1 +1,0 @@
-import{Ai as e,Si as r,Ui as n}from"./common-b544.js";import{t}from"./CasePane-666f.js";var i=e({__name:`StepsPane`,props:{todo:{}},emits:[`done`],setup(e){return(i,a)=>(n(),r(t,{id:e.todo.case_id},null,8,[`id`]))}});export{i as default};

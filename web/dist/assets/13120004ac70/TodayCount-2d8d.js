@@ -1,1 +1,0 @@
-import{Ai as e,Ci as l,Ui as s,fa as c,ga as i,ur as a,wi as o}from"./common-b544.js";import{n}from"./prefetch-fe83.js";import{r,t}from"./tasks-7c91.js";var u={key:0},d=e({__name:`TodayCount`,setup(e){let{today:d}=t();return r().then(a).then(()=>n(!0)).then(r),(e,a)=>c(d).length?(s(),o(`span`,u,i(c(d).length),1)):l(``,!0)}});export{d as default};

@@ -1,1 +1,0 @@
-import{n}from"./rolldown-runtime-96b8.js";import{Ai as o,Ui as e,fa as r,ga as i,wi as a}from"./common-b544.js";import{t}from"./words-fca1.js";var s={class:`card`},c=o({__name:`UnconfirmedPhone`,props:{inVote:{type:Boolean}},setup(n){return(o,c)=>(e(),a(`p`,s,i(n.inVote?r(t).paperOnly:r(t).unconfirmed),1))}}),l=n({default:()=>u}),u=c;export{l as n,u as t};

@@ -1,1 +1,0 @@
-import{jt as e,ri as t}from"./common-b544.js";import{l as n}from"./incidentArea-4c4e.js";function r({latest:r,estimate_passed:i}){let a=r==null?void 0:r.estimate;return a?(i||t(a)?n.estimatePassed:n.estimate)(e(a)):n.noEstimate}export{r as t};

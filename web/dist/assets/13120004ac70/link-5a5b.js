@@ -1,1 +1,0 @@
-import{Kt as e,cr as t,tr as n}from"./common-b544.js";var r=()=>e(`grid_worker`)&&!e(`department`)&&!(n.value&&t.matches)?`/`:`/today`;function i({kind:e,commitment_id:t,household:n}){if(e===`errand`)return`/errands/${t}`;let r=`/diary/${n??`new`}`;return e===`promise`?`${r}#${t}`:r}var a=({kind:e,change:t})=>e===`visit`&&t===`household_changed`;export{i as n,r,a as t};

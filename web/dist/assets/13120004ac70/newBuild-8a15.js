@@ -1,1 +1,0 @@
-import{ir as e}from"./common-b544.js";var t=6e4;async function n(){if(document.hidden)return;let t=await fetch(`${import.meta.url}?check`,{cache:`no-store`}).catch(()=>void 0);(t==null?void 0:t.status)===404&&e()}function r(){setInterval(n,t),document.addEventListener(`visibilitychange`,n)}export{r as watchBuild};

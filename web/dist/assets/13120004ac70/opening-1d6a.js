@@ -1,1 +1,0 @@
-import{ar as e}from"./common-b544.js";function t(t,n){return r=>{var i;let a=(i=t())==null||(i=i.find(({vote_id:e})=>e===r))==null?void 0:i.election_id;a?e(`/elections/${a}`):n(r)}}export{t};

@@ -1,1 +1,0 @@
-import{Zr as e}from"./common-b544.js";import{t}from"./words-a9be.js";var n=({state:n,ending:r,draft:i})=>i&&n===`signed`?i.reason?t.sentBack:t.inReview:r!=null&&r.continues_under?t.continues:e.orderStates[n]??``;export{n as t};

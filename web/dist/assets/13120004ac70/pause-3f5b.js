@@ -1,1 +1,0 @@
-import{aa as e,ca as t}from"./common-b544.js";var n=700;function r(){let r=t(!1),i;return e(()=>clearTimeout(i)),{isPaused:r,pause:function(){r.value=!0,clearTimeout(i),i=setTimeout(()=>r.value=!1,n)}}}export{r as t};

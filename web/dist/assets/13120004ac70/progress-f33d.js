@@ -1,1 +1,0 @@
-import{B as e,V as t}from"./controls-bff6.js";import{Yr as n,Zr as r,jt as i,ri as a}from"./common-b544.js";function o(o,s){let c=o.lead&&!e(o)&&n(s,o.lead);return[t(o),c,o.due_at&&r.dueBy(i(o.due_at)),a(o.due_at)&&r.late].filter(Boolean).join(` · `)}export{o as t};

@@ -1,1 +1,0 @@
-import{Dt as e,Ir as t,ca as n}from"./common-b544.js";function r(r,i){let a=n(),o=e();function s(e){e instanceof t&&[`reporter_unknown`,`no_phone`].includes(e.code)&&(o.error=i())}return{contact:a,lookup:o,revealPhone:()=>o.run(async()=>a.value=await r(),s)}}export{r as t};

@@ -1,1 +1,0 @@
-import{ri as e}from"./common-b544.js";var t=({state:t,destroyed_ballots:n,polls_open_at:r})=>t===`open`&&!!n&&!!r&&!e(r);export{t};

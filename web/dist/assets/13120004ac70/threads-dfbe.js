@@ -1,1 +1,0 @@
-import{Hn as e,Un as t}from"./common-b544.js";var n=n=>t.post(e(`/messages/{message_id}/read`,n,{thread:!0}),{});export{n as t};

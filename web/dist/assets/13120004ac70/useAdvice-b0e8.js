@@ -1,1 +1,0 @@
-import{Hn as e,Un as t,bi as n,pr as r}from"./common-b544.js";import{p as i}from"./controls-bff6.js";function a(a,o){let{data:s}=r(()=>a()??``,{ask:async n=>n?t.get(e(`/cases/{case_id}`,{case_id:n})):null});return n(()=>{var e;return i(((e=s.value)==null?void 0:e.danger_kinds)??o())})}export{a as t};

@@ -1,1 +1,0 @@
-import{bi as e}from"./common-b544.js";function t(t,n,r){return e({get:()=>t[n]??r(),set:e=>t[n]=e})}export{t};

@@ -1,1 +1,0 @@
-import{Gr as e}from"./common-b544.js";var t=e({find:`编号、内容或地址`,arrived:`办理结果已送达`,check:`待核查`,lead:`接下来由主办部门办结`},{find:`Number, words or address`,arrived:`Your result has arrived`,check:`It will be checked next`,lead:`The lead completes it next`});export{t};

@@ -1,0 +1,1 @@
+import{Si as e,Ti as t,Tt as n,Wi as r,_a as i,ji as a,qi as o}from"./common-b544.js";var s={class:`proposal`},c=n(a({__name:`Banner`,props:{text:{}},setup(n){return(a,c)=>(r(),t(`p`,s,[e(`strong`,null,i(n.text),1),o(a.$slots,`default`,{},void 0,!0)]))}}),[[`__scopeId`,`data-v-0c7f5889`]]);export{c as t};

@@ -1,0 +1,1 @@
+import{Ki as e,Si as t,Ti as n,Tt as r,Wi as i,_a as a,ji as o,vi as s}from"./common-b544.js";var c=r(o({__name:`DetailList`,props:{items:{}},setup(r){return(o,c)=>(i(),n(`dl`,null,[(i(!0),n(s,null,e(r.items.filter(([,e])=>e),([e,r])=>(i(),n(`div`,{key:e},[t(`dt`,null,a(e),1),t(`dd`,null,a(r),1)]))),128))]))}}),[[`__scopeId`,`data-v-6b473739`]]);export{c as t};

@@ -1,0 +1,1 @@
+import{Ci as e,Pi as s,Wi as n,bi as r,ji as i,pa as a,qi as o}from"./common-b544.js";import{t}from"./phoneBar-83fb.js";var c=i({__name:`InPhoneBar`,props:{stays:{type:Boolean}},setup(i){let c=s(t,void 0);return(s,t)=>a(c)&&!i.stays?(n(),e(r,{key:0,to:a(c)},[o(s.$slots,`default`)],8,[`to`])):o(s.$slots,`default`,{},void 0,void 0,1)}});export{c as t};

@@ -1,0 +1,1 @@
+import{Ci as e,Wi as i,ji as r}from"./common-b544.js";import{n,t}from"./TodoPage-22f0.js";var a=r({__name:`Inbox`,setup(r){return n(),(r,n)=>(i(),e(t))}});export{a as default};

@@ -1,0 +1,1 @@
+import{Ci as e,Wi as a,ji as n,pa as r,wi as i}from"./common-b544.js";import{t}from"./IncidentNews-7222.js";import{y as o}from"./phone-5ba8.js";var s=n({__name:`IncidentNote`,props:{id:{},building:{}},setup(n){let s=o(()=>n.id);return(o,c)=>r(s)?(a(),e(t,{key:0,incident:r(s),building:n.building},null,8,[`incident`,`building`])):i(``,!0)}});export{s as default};

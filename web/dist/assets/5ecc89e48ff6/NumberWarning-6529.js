@@ -1,0 +1,2 @@
+import{Ti as e,Tt as l,Wi as n,_a as r,ht as i,ji as a,pa as o,wi as s,xi as c}from"./common-b544.js";import{t}from"./personalNumbers-a8cb.js";var u={key:0,role:`status`},d=l(a({__name:`NumberWarning`,props:{texts:{}},setup(l){let a=l,d=c(()=>t(a.texts.join(`
+`)));return(l,a)=>d.value.length?(n(),e(`p`,u,r(o(i).hasNumber(d.value)),1)):s(``,!0)}}),[[`__scopeId`,`data-v-6529220c`]]);export{d as t};

@@ -1,0 +1,1 @@
+import{Ci as e,Wi as a,ji as n,pa as r}from"./common-b544.js";import{z as i}from"./controls-bff6.js";import{t}from"./Problem-657b.js";var o=n({__name:`ProblemPane`,props:{todo:{}},emits:[`done`],setup(n){let o=i();return(i,s)=>(a(),e(t,{id:n.todo.subject_id,onChanged:s[0]||=e=>r(o)()},null,8,[`id`]))}});export{o as default};

@@ -1,0 +1,1 @@
+import{Ti as e,Wi as t,_i as n,ji as r,qi as i}from"./common-b544.js";var a=[`href`],o=r({__name:`RowLink`,props:{to:{}},setup(r){let o=r,s=()=>location.hash=o.to;return(o,c)=>(t(),e(`a`,{href:`#${r.to}`,onClick:n(s,[`prevent`,`stop`])},[i(o.$slots,`default`)],8,a))}});export{o as t};

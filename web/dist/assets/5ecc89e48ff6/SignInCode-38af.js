@@ -1,0 +1,1 @@
+import{Si as e,Ti as o,Wi as n,_a as r,ji as i,pa as a}from"./common-b544.js";import{t}from"./words-fd75.js";var s={role:`status`},c=i({__name:`SignInCode`,props:{code:{}},setup(i){return(c,l)=>(n(),o(`p`,s,[e(`strong`,null,r(i.code?a(t).code(i.code):a(t).noCodes),1)]))}});export{c as default};

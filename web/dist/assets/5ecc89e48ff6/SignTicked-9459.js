@@ -1,0 +1,1 @@
+import{Ci as e,Wi as r,ji as n}from"./common-b544.js";import{t}from"./SignButton-660a.js";var i=n({__name:`SignTicked`,props:{todos:{}},emits:[`done`],setup(n,{emit:i}){let a=i;return(i,o)=>(r(),e(t,{ids:n.todos.map(e=>e.order_id),onSigned:o[0]||=e=>a(`done`,e)},null,8,[`ids`]))}});export{i as default};

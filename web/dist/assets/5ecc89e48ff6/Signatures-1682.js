@@ -1,0 +1,1 @@
+import{Ki as e,Ti as t,Tt as n,Wi as r,_a as i,ji as a,vi as o}from"./common-b544.js";var s=n(a({__name:`Signatures`,props:{lines:{}},setup(n){return(a,s)=>(r(),t(`ul`,null,[(r(!0),t(o,null,e(n.lines,(e,n)=>(r(),t(`li`,{key:n},i(e),1))),128))]))}}),[[`__scopeId`,`data-v-16827c92`]]);export{s as t};

@@ -1,0 +1,1 @@
+import{Ci as e,Wi as r,ji as n}from"./common-b544.js";import{t}from"./CasePane-666f.js";var i=n({__name:`StepsPane`,props:{todo:{}},emits:[`done`],setup(n){return(i,a)=>(r(),e(t,{id:n.todo.case_id},null,8,[`id`]))}});export{i as default};

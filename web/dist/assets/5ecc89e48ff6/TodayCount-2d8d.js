@@ -1,0 +1,1 @@
+import{Mr as e,Ti as l,Wi as s,_a as c,ji as i,pa as a,wi as o}from"./common-b544.js";import{n}from"./prefetch-fe83.js";import{r,t}from"./tasks-7c91.js";var u={key:0},d=i({__name:`TodayCount`,setup(i){let{today:d}=t();return r().then(e).then(()=>n(!0)).then(r),(e,i)=>a(d).length?(s(),l(`span`,u,c(a(d).length),1)):o(``,!0)}});export{d as default};

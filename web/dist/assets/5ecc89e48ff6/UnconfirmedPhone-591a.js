@@ -1,0 +1,1 @@
+import{n}from"./rolldown-runtime-96b8.js";import{Ti as o,Wi as e,_a as r,ji as i,pa as a}from"./common-b544.js";import{t}from"./words-fca1.js";var s={class:`card`},c=i({__name:`UnconfirmedPhone`,props:{inVote:{type:Boolean}},setup(n){return(i,c)=>(e(),o(`p`,s,r(n.inVote?a(t).paperOnly:a(t).unconfirmed),1))}}),l=n({default:()=>u}),u=c;export{l as n,u as t};

@@ -1,0 +1,1 @@
+import{ii as e,jt as t}from"./common-b544.js";import{l as n}from"./incidentArea-4c4e.js";function r({latest:r,estimate_passed:i}){let a=r==null?void 0:r.estimate;return a?(i||e(a)?n.estimatePassed:n.estimate)(t(a)):n.noEstimate}export{r as t};

@@ -1,0 +1,1 @@
+import{la as e,oa as t}from"./common-b544.js";var n=700;function r(){let r=e(!1),i;return t(()=>clearTimeout(i)),{isPaused:r,pause:function(){r.value=!0,clearTimeout(i),i=setTimeout(()=>r.value=!1,n)}}}export{r as t};

@@ -1,0 +1,1 @@
+import{Bn as e,dr as t,ua as n}from"./common-b544.js";function r(r){let i=n({items:null,async load(){let{items:n,submitter:a}=await t.post(e(`/cases/{case_id}/persons`,{case_id:r}));Object.assign(i,{items:n,submitter:a})},nameOf:e=>{var t;return((t=i.items)==null||(t=t.find(t=>t.person_id===e))==null?void 0:t.name)??``}});return i}export{r as t};

@@ -1,0 +1,1 @@
+import{B as e,V as t}from"./controls-bff6.js";import{Qr as n,Yr as r,ii as i,jt as a}from"./common-b544.js";function o(o,s){let c=o.lead&&!e(o)&&r(s,o.lead);return[t(o),c,o.due_at&&n.dueBy(a(o.due_at)),i(o.due_at)&&n.late].filter(Boolean).join(` · `)}export{o as t};

@@ -1,0 +1,1 @@
+import{ua as e}from"./common-b544.js";function t(t){let n=e(new Set),r=(e,t)=>e.forEach(e=>t?n.add(e):n.delete(e)),i=``;return{ids:n,toggle(e,a=!1){if(!e)return;let o=t(),[s,c]=[o.indexOf(i),o.indexOf(e)];r(a&&s>=0&&c>=0?o.slice(Math.min(s,c),Math.max(s,c)+1):[e],!n.has(e)),i=e},toggleAll:()=>r(t(),!t().every(e=>n.has(e)))}}export{t};

@@ -1,0 +1,1 @@
+import{Bn as e,dr as t}from"./common-b544.js";var n=n=>t.post(e(`/messages/{message_id}/read`,n,{thread:!0}),{});export{n as t};

@@ -1,0 +1,1 @@
+import{yn as e}from"./constants-109f.js";import{t}from"./words-5f44.js";var n=/(?:（第(\d+)次投票）| \(round (\d+)\))$/,r=(t,n)=>[...t].slice(0,e.title.maxlength-n.length).join(``)+n;function i(e){let[,i,a]=n.exec(e)??[],o=Number(i??a??1)+1;return r(e.replace(n,``),t.round(o))}export{r as n,i as t};

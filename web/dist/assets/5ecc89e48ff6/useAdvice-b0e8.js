@@ -1,0 +1,1 @@
+import{Bn as e,Wn as t,dr as n,xi as r}from"./common-b544.js";import{p as i}from"./controls-bff6.js";function a(a,o){let{data:s}=t(()=>a()??``,{ask:async t=>t?n.get(e(`/cases/{case_id}`,{case_id:t})):null});return r(()=>{var e;return i(((e=s.value)==null?void 0:e.danger_kinds)??o())})}export{a as t};

@@ -1,0 +1,1 @@
+import{Hi as e,Vi as t}from"./common-b544.js";function n(){let n;async function r(){var e;document.hidden||(n=await((e=navigator.wakeLock)==null?void 0:e.request(`screen`).catch(()=>void 0)))}t(()=>{r(),document.addEventListener(`visibilitychange`,r)}),e(()=>{document.removeEventListener(`visibilitychange`,r),n==null||n.release()})}export{n as t};

@@ -1,0 +1,1 @@
+import{xi as e}from"./common-b544.js";function t(t,n,r){return e({get:()=>t[n]??r(),set:e=>t[n]=e})}export{t};
