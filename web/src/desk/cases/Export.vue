@@ -22,7 +22,7 @@ const exporting = useAction()
 const notice = ref('')
 let controller = new AbortController()
 
-const STORED_AS = 'export columns'
+const STORED_AS = 'export-columns'
 const columns = ref<string[]>()
 const isChoosing = ref(false)
 void loadLocal<string[]>(STORED_AS).then(stored => (columns.value = stored))
