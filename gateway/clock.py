@@ -14,6 +14,8 @@ from typing import NamedTuple
 READ_AGAIN_S = 1.0
 # Whoever asks a registry that does not answer waits for its time-out, so that is rarely tried.
 RETRY_S = 10.0
+# A reading that is overdue by this much may be hours old. Requests then wait for the next, up to `_WAIT_S`.
+_OVERDUE_S, _WAIT_S = 0.5, 1.0
 
 
 class _Reading(NamedTuple):
@@ -26,8 +28,8 @@ class _Reading(NamedTuple):
 class SystemClock:
     """The cell's time, extrapolated from the last reading.
 
-    The first request after `READ_AGAIN_S` (or `RETRY_S` after a failure) refreshes the reading; other
-    requests do not wait for it.
+    The first request after `READ_AGAIN_S` (or `RETRY_S` after a failure) refreshes the reading, and with it
+    the areas that staff may see. In a busy gateway, other requests do not wait for it.
     """
 
     def __init__(
@@ -37,13 +39,17 @@ class SystemClock:
         self._monotonic = monotonic
         self._reading: _Reading | None = None
         self._next = 0.0
+        self._has_failed = False
         self._lock = threading.Lock()
 
     def now(self) -> datetime | None:
         """Return the time of the cell, None if it was never read."""
-        if self._next < self._monotonic() and self._lock.acquire(blocking=False):
+        overdue_s = self._monotonic() - self._next
+        wait_s = _WAIT_S if overdue_s > _OVERDUE_S and not self._has_failed else 0
+        if overdue_s > 0 and self._lock.acquire(timeout=wait_s):
             try:
-                self._refresh()
+                if self._next < self._monotonic():
+                    self._refresh()
             finally:
                 self._lock.release()
         reading = self._reading
@@ -51,6 +57,7 @@ class SystemClock:
 
     def _refresh(self) -> None:
         shown = self._read()
-        self._next = self._monotonic() + (RETRY_S if shown is None else READ_AGAIN_S)
+        self._has_failed = shown is None
         if shown is not None:
             self._reading = _Reading(shown, self._monotonic())
+        self._next = self._monotonic() + (RETRY_S if shown is None else READ_AGAIN_S)

@@ -1,4 +1,8 @@
+import threading
+import time
 from datetime import UTC, datetime, timedelta
+
+import pytest
 
 from gateway.clock import READ_AGAIN_S, SystemClock
 from tests.component.gateway.cell import Cell
@@ -36,6 +40,26 @@ def test_while_registry_is_away_the_last_reading_goes_on() -> None:
     machine.shown = None
     machine.seconds += 60
     assert machine.clock.now() == SHOWN + timedelta(seconds=60)
+
+
+@pytest.mark.parametrize(("quiet_s", "waits"), [(READ_AGAIN_S + 0.1, False), (3600, True)])
+def test_requests_wait_for_a_new_reading_only_after_a_quiet_time(quiet_s, waits):
+    machine, is_reading = Machine(), threading.Event()
+
+    def read_slowly():
+        is_reading.set()
+        time.sleep(0.2)
+        return machine.shown
+
+    clock = SystemClock(read_slowly, monotonic=lambda: machine.seconds)
+    clock.now()
+    is_reading.clear()
+    machine.shown, machine.seconds = SHOWN + timedelta(days=1), machine.seconds + quiet_s
+    first = threading.Thread(target=clock.now)
+    first.start()
+    is_reading.wait()
+    assert (clock.now() == machine.shown) is waits
+    first.join()
 
 
 def test_a_registry_without_an_answer_is_asked_rarely() -> None:
