@@ -1,14 +1,46 @@
 """Copies the pixels, orientation and colours of a photo, and nothing else: `bare_photo.py IN OUT`.
 
-It runs as a program of its own, like `reduce.py`. A JPEG is compressed again with its own tables, which
-changes nothing that can be seen. Any other photo becomes a PNG.
+It runs as a program of its own, like `reduce.py`. Encoding a JPEG again would change its pixels, so its
+segments are copied. Any other photo becomes a PNG.
 """
 
+import re
 import sys
+from collections.abc import Iterator
+from pathlib import Path
 
 from PIL import Image
 from PIL.ExifTags import Base
-from PIL.JpegImagePlugin import JpegImageFile, get_sampling
+
+# ITU-T T.81, annex B. In compressed data, 0xFF is followed only by zero or a restart marker.
+_MARKER = re.compile(rb"\xff[^\x00\x01\xd0-\xd8\xff]")
+_START, _END, _APP0, _APP1 = b"\xff\xd8", b"\xff\xd9", b"\xff\xe0", b"\xff\xe1"
+_SCAN = b"\xff\xda"
+# Tables, frames and scans, and the two application segments that say what the colours mean.
+_NEEDED = re.compile(rb"\xff(?:[\xc0-\xdf]|\xe2..ICC_PROFILE\0|\xee..Adobe)", re.DOTALL)
+# The header of JFIF, up to the size of its thumbnail.
+_JFIF = re.compile(rb"\xff\xe0..(JFIF\0.{7})", re.DOTALL)
+
+
+def _iter_segments(jpeg: bytes) -> Iterator[bytes]:
+    """Yield the segments of the first picture. Phones append further pictures, videos and notes after it."""
+    found = _MARKER.search(jpeg)
+    while found and found[0] != _END:
+        start, end = found.start(), found.end() + int.from_bytes(jpeg[found.end() : found.end() + 2])
+        is_scan, found = found[0] == _SCAN, _MARKER.search(jpeg, end)
+        if is_scan:
+            end = found.start() if found else len(jpeg)
+        yield jpeg[start:end]
+
+
+def _build_segment(marker: bytes, content: bytes) -> bytes:
+    return marker + (len(content) + 2).to_bytes(2) + content
+
+
+def _copy_jpeg(jpeg: bytes, exif: bytes) -> bytes:
+    segments = list(_iter_segments(jpeg))
+    jfif = [_build_segment(_APP0, found[1] + bytes(2)) for each in segments if (found := _JFIF.match(each))]
+    return b"".join((_START, *jfif, _build_segment(_APP1, exif), *filter(_NEEDED.match, segments), _END))
 
 
 def main(photo: str, bare: str) -> None:
@@ -22,12 +54,8 @@ def main(photo: str, bare: str) -> None:
         exif = Image.Exif()
         if (orientation := picture.getexif().get(Base.Orientation, 0)) in range(1, 9):
             exif[Base.Orientation] = int(orientation)
-        if isinstance(picture, JpegImageFile):
-            quality = {"qtables": picture.quantization, "subsampling": get_sampling(picture)}
-            profile = picture.info.get("icc_profile")
-            # Pillow would write some of what it has read, such as a comment.
-            picture.info.clear()
-            picture.save(bare, "JPEG", exif=exif, icc_profile=profile, **quality)
+        if picture.format in {"JPEG", "MPO"}:
+            Path(bare).write_bytes(_copy_jpeg(Path(photo).read_bytes(), exif.tobytes()))
         else:
             # Of what it has read, Pillow writes only the transparency and the colour profile.
             picture.save(bare, "PNG", compress_level=1, exif=exif)

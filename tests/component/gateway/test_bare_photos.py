@@ -4,7 +4,7 @@ from io import BytesIO
 from pathlib import Path
 
 import pytest
-from PIL import Image, ImageChops, ImageCms, ImageOps, ImageStat
+from PIL import Image, ImageCms, ImageOps
 from PIL.ExifTags import Base
 from PIL.PngImagePlugin import PngInfo
 from pillow_heif import open_heif
@@ -57,11 +57,7 @@ def test_a_photo_keeps_pixels_orientation_and_colours_and_nothing_else(
     before, after = Image.open(BytesIO(sent)), Image.open(BytesIO(kept))
     assert b"canary" not in kept
     assert dict(after.getexif()) == {Base.Orientation: 6}
-    assert (after.size, after.mode) == (before.size, before.mode)
-    if after.format == "JPEG":
-        assert max(ImageStat.Stat(ImageChops.difference(before, after)).mean) < 1
-    else:
-        assert after.tobytes() == before.tobytes()
+    assert (after.size, after.mode, after.tobytes()) == (before.size, before.mode, before.tobytes())
     assert (after.info["icc_profile"], after.info.get("transparency")) == (
         PROFILE,
         options.get("transparency"),
