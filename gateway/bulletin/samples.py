@@ -84,7 +84,7 @@ UNSCORED = replace(
     ticket_kinds=(views.LabelCount(label="求助", reported=40),),
     categories=(
         views.GroupVolume(
-            code="0202", name="路灯", reported=40, reported_before=32, households=35, households_before=30
+            code="lamps", name="路灯", reported=40, reported_before=32, households=35, households_before=30
         ),
     ),
     estates=(_PLACE,),
