@@ -20,6 +20,7 @@ def test_it_asks_for_duty_numbers_and_with_a_speech_server_for_recordings(
     cell.rpc.tell("registry", "copy_duty_phones", None)
     monkeypatch.setattr(process, "Leases", Mock())
     monkeypatch.setattr(process, "Timers", lambda _: timers)
+    monkeypatch.setattr(process, "Resting", lambda _database, work: work)
     child = object.__new__(process.GatewayChild)
     vars(child).update(is_background=True, sockets=[], wsgi=cell.app, is_parent_alive=lambda: False)
     child.run()

@@ -14,7 +14,7 @@ NAMED = DistrictView(
 
 
 def test_anybody_learns_that_the_district_has_no_name_yet(cell: Cell) -> None:
-    unnamed = {"code": None, "name_zh": "", "name_en": "", "phones": [], "emblem": None}
+    unnamed = {"code": None, "name_zh": "", "name_en": "", "centre": "", "phones": [], "emblem": None}
     imprint = {"authority": "", "privacy_contact": "", "icp_filing": "", "police_filing": ""}
     district = cell.get("/district").get_json()
     assert district.pop("reply_frame")["greeting"] == "尊敬的市民，您好！"

@@ -1,8 +1,8 @@
+import dataclasses
 from datetime import date
 from typing import Any
 from uuid import uuid4
 
-import msgspec
 import pytest
 
 from chassis.rpc_client import RemoteRefusal
@@ -183,7 +183,7 @@ def test_health_says_what_is_away(cell: Cell, broker: bool) -> None:  # noqa: FB
 
     rooms = cell.app.extensions["qiaotou"]
     health = Health({"database": (lambda: True) if broker else fails, "broker": lambda: broker})
-    cell.app.extensions["qiaotou"] = msgspec.structs.replace(rooms, health=health)
+    cell.app.extensions["qiaotou"] = dataclasses.replace(rooms, health=health)
     response = cell.get("/healthz")
     assert response.status_code == (200 if broker else 503)
     status = "ok" if broker else "failing"

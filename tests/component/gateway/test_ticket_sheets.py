@@ -5,6 +5,7 @@ import io
 from collections.abc import Callable, Sequence
 from datetime import date, datetime
 from types import SimpleNamespace
+from unittest.mock import Mock
 from uuid import uuid4
 
 import msgspec
@@ -229,6 +230,7 @@ def test_unknown_headings_are_offered_and_what_was_chosen_serves_the_next_file()
 def test_a_column_that_the_last_file_lacked_is_read_and_one_that_was_declined_is_not(monkeypatch):
     sent: list[RememberColumns] = []
     monkeypatch.setattr(importing, "send_command", sent.append)
+    monkeypatch.setattr(importing, "send_commands", lambda commands, **_: [Mock() for _ in commands])
     wide = [
         ["工单编号", "诉求内容", "来电人", "联系电话", "是否保密"],
         ["A1", "路灯不亮", "王女士", "13900000001", "是"],

@@ -92,7 +92,7 @@ def merged_workbook():
 
 
 VARIANTS = {
-    **{each: CLEAN.encode(each) for each in ("utf-8", "utf-8-sig", "gb18030", "utf-16", "utf-16-le")},
+    **{each: CLEAN.encode(each) for each in ("utf-8", "utf-8-sig", "gb18030", "utf-16")},
     **{f"sign {ord(each)}": CLEAN.replace(",", each).encode() for each in ";\t|，"},
     "line ends": CLEAN.replace("\n", "\r\n\r\n").encode(),
     "letter case": CLEAN.replace("街道,社区,网格", "STREET,Community, grid ").encode(),

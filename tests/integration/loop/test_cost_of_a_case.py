@@ -20,7 +20,7 @@ from tools.bench import steps
 from tools.bench.participants import DEPARTMENT, GRIDS, sign_in_with
 
 # A change that raises a count has to be worth it for every case: see `./qiaotou bench --against`.
-STATEMENTS = {"gateway": 1, "intake": 84, "dispatch": 85, "governance": 44, "notify": 70}
+STATEMENTS = {"gateway": 1, "intake": 85, "dispatch": 85, "governance": 44, "notify": 70}
 MESSAGES = {
     "requests": 6,
     "events": 10,

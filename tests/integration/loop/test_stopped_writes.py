@@ -87,9 +87,10 @@ def before_and_after_requests(cell, interrupt):
     """Call `interrupt` with the routing key just before and just after each request to a service."""
     send = cell._send_through_breaker
 
-    def interrupted(service, key, *more):
+    def interrupted(service, messages, *more):
+        key, _ = messages[0]
         interrupt(key)
-        reply = send(service, key, *more)
+        reply = send(service, messages, *more)
         interrupt(key)
         return reply
 

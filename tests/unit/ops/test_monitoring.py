@@ -41,4 +41,4 @@ def test_prometheus_is_the_default_and_a_failed_installation_only_a_warning(
     cell = Cell(tmp_path)
     cell.save_mode(mode)
     apply_prometheus_choice(cell, Display(), wanted=wanted)
-    assert ("has no graphs. No network." in capsys.readouterr().out) == is_tried
+    assert ("and departments. No network." in capsys.readouterr().out) == is_tried
