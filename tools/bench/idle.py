@@ -12,7 +12,7 @@ from tools.bench import against, cpu
 from tools.bench.benchmark import Options, Row, print_by_process
 
 _MIB = 2**20
-_AT_REST_AFTER_S, _SECONDS = 20.0, 60.0
+_AT_REST_AFTER_S, _SECONDS = 90.0, 60.0
 _ALL, _SUPERVISOR = "all", "supervisor"
 
 type ByProcess = dict[str, float]
@@ -41,7 +41,7 @@ def run(options: Options) -> Iterator[Row]:
 
 def _measure(cells: Mapping[str, dict[str, int]]) -> tuple[dict[str, ByProcess], dict[str, ByProcess]]:
     """Return each cell's CPU milliseconds a second, and its megabytes."""
-    # Timers slow down some time after the last change.
+    # A cell works for about a minute after its start.
     time.sleep(_AT_REST_AFTER_S)
     before = {cell: cpu.measure_seconds(pids) for cell, pids in cells.items()}
     time.sleep(_SECONDS)
