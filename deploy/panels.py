@@ -53,6 +53,11 @@ def quantile(share: float, histogram: str, by: str = "") -> str:
     return f"histogram_quantile({share}, {rate_by(f'{histogram}_bucket', f'le, {by}' if by else 'le')})"
 
 
+def mean(summary: str, by: str) -> str:
+    """Return the mean of a summary for each value of `by`."""
+    return f"{rate_by(f'{summary}_sum', by)} / {rate_by(f'{summary}_count', by)}"
+
+
 def while_up(expression: str, service: str) -> str:
     """Return an expression that has no value while no process of a service responds."""
     return f'({expression}) and on () up{{job="qiaotou", process=~"{service}(-.+)?"}} == 1'

@@ -4,18 +4,16 @@ from functools import lru_cache
 from http import HTTPStatus
 from typing import Any
 
-from prometheus_client import Counter, Histogram
+from prometheus_client import Counter, Histogram, Summary
 
 _SECONDS = (0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10)
 _METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})
 UNMATCHED = "unmatched"
 
 REQUESTS = Counter("qiaotou_http_requests_total", "Requests answered", ["method", "route", "status"])
-SECONDS = Histogram(
-    "qiaotou_http_request_seconds",
-    "From a request's arrival in the application to its answer",
-    ["route"],
-    buckets=_SECONDS,
+# Without buckets: those of several hundred routes would cost an idle gateway most of its CPU.
+SECONDS = Summary(
+    "qiaotou_http_request_seconds", "From a request's arrival in the application to its answer", ["route"]
 )
 # Few series, all there from the start: a week of them is quick to read, and the first error shows as a rise.
 USER_SECONDS = Histogram(
@@ -35,7 +33,7 @@ def _get_request_counter(method: str, route: str, status: int) -> Any:
 
 
 @lru_cache(maxsize=256)
-def _get_duration_histogram(route: str) -> Any:
+def _get_duration_summary(route: str) -> Any:
     return SECONDS.labels(route)
 
 
@@ -47,7 +45,7 @@ def get_method_label(method: str) -> str:
 def observe(*, method: str, route: str, status: int, seconds: float) -> None:
     """Count a request."""
     _get_request_counter(method, route, status).inc()
-    _get_duration_histogram(route).observe(seconds)
+    _get_duration_summary(route).observe(seconds)
     if not route.startswith(_MONITORING):
         _choose_outcome_histogram(status).observe(seconds)
 

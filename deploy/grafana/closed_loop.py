@@ -10,7 +10,17 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from deploy.grafana.board import Json, Panel, Section, choice, dashboard, stat
-from deploy.panels import DISK_DAYS_LEFT, PANELS, WINDOW, GraphPanel, GraphUnit, quantile, rate_by, while_up
+from deploy.panels import (
+    DISK_DAYS_LEFT,
+    PANELS,
+    WINDOW,
+    GraphPanel,
+    GraphUnit,
+    mean,
+    quantile,
+    rate_by,
+    while_up,
+)
 
 PATH = Path(__file__).parent / "dashboards" / "closed-loop.json"
 UID = "qiaotou-closed-loop"
@@ -226,8 +236,8 @@ REQUESTS = Section(
             stacked=True,
         ),
         Panel(
-            "响应时间 p95 · HTTP response time",
-            quantile(0.95, "qiaotou_http_request_seconds", "route"),
+            "平均响应时间 · Mean HTTP response time",
+            mean("qiaotou_http_request_seconds", "route"),
             "{{route}}",
             unit="s",
         ),
