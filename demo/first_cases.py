@@ -77,6 +77,7 @@ def _open_for_visitors(cell: Cell) -> None:
 
 def _load(cell: Cell, journal: Journal) -> None:
     now = datetime.fromisoformat(journal.once("began", datetime.now(UTC).isoformat))
+    servers = Servers(cell)
     clock, between_cases = cell_clock.open_clock(cell), cell_clock.open_clock(cell)
     with (
         open_demo_users(cell) as users,
@@ -84,9 +85,7 @@ def _load(cell: Cell, journal: Journal) -> None:
         open_demo_users(cell, SIZE) as others,
         clock.connected(pause_s=_PAUSE_S, ignored=_NOT_AWAITED, events_only=True),
         between_cases.connected(pause_s=_PAUSE_S, ignored=_NOT_AWAITED_BETWEEN_CASES, events_only=True),
-        closing(
-            Database(Servers(cell).databases.url("dispatch"), pool_size=2, timeout_s=PATIENCE_S)
-        ) as dispatch,
+        closing(Database(servers.databases.url("dispatch"), pool_size=2, timeout_s=PATIENCE_S)) as dispatch,
         ThreadPoolExecutor(_THREADS) as pool,
     ):
         life, cases, before = plan_life(now, users), _plan_cases(now, users, others, journal, dispatch), None
@@ -98,7 +97,7 @@ def _load(cell: Cell, journal: Journal) -> None:
         clock.reset(backwards=True, within_s=PATIENCE_S)
         grant_this_year(now, users)
         journal.once("hotline", partial(hotline.add, users, now))
-        list(pool.map(partial(_empty_queue, cell), DepartmentList(cell).codes()))
+        list(pool.map(partial(_empty_queue, servers), DepartmentList(cell).codes()))
     replace_private(cell.present_journal, "{}")
 
 
@@ -119,9 +118,9 @@ def _play(clock: cell_clock.CellClock, at: datetime, work: Work, pool: Executor,
     list(pool.map(lambda each: each(), work))
 
 
-def _empty_queue(cell: Cell, department: str) -> None:
+def _empty_queue(servers: Servers, department: str) -> None:
     """Drop the messages about the sample orders, so that a department's program begins with new ones."""
-    with connect(Servers(cell).broker.url(name_department_user(department))) as bus:
+    with connect(servers.broker.url(name_department_user(department))) as bus:
         bus.channel().queue_purge(name_department_queue(department))
 
 
