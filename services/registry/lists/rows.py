@@ -2,13 +2,14 @@
 
 import re
 from collections.abc import Collection, Sequence
+from typing import Any
 from uuid import UUID
 
-import sqlalchemy as sa
 from msgspec import UNSET, UnsetType
 from msgspec.structs import asdict
 from sqlalchemy import Connection
 
+from chassis.data import direct
 from chassis.yielding import iter_yielding
 from contracts.registry.views.lists import ListColumn, ReportedDeparture, ResidentListRow
 from contracts.registry.views.updates import UpdateKind
@@ -17,21 +18,31 @@ from services.registry.residents.people.selection import SelectedPerson, read_se
 from services.registry.residents.people.settings import get_person_settings
 from services.registry.updates.repository import RegisterUpdates
 
-_PERSONS = sa.text("""
+# OFFSET 0 keeps the planner to the indexes: it would otherwise scan the whole district.
+_PERSONS = """
 SELECT person_id, name, birthday, id_number, CASE WHEN id_number IS NOT NULL THEN id_kind END AS id_kind,
        phone, address, relation,
        -- The first day of the home stands in for a date that nobody gave.
-       nullif(valid_from, (SELECT home.valid_from FROM place home WHERE home.code = household)) AS since
-FROM person JOIN residence USING (person_id) WHERE person_id = ANY(:ids) AND valid_to IS NULL
-""")
-_PLACES = sa.text("""
+       CASE WHEN %(with_since)s
+           THEN nullif(valid_from, (SELECT home.valid_from FROM place home WHERE home.code = household))
+       END AS since
+FROM person p, LATERAL (
+    SELECT household, relation, valid_from FROM residence
+    WHERE person_id = p.person_id AND valid_to IS NULL OFFSET 0
+) r
+WHERE person_id = ANY(%(ids)s)
+"""
+_PLACES = """
 WITH RECURSIVE above AS (
-    SELECT code, parent, tier, name_zh, name_en FROM place WHERE code = ANY(:households)
-    UNION SELECT p.code, p.parent, p.tier, p.name_zh, p.name_en
-    FROM place p JOIN above a ON p.code = a.parent
+    SELECT unnest(CAST(%(households)s AS text[])) AS parent, NULL AS code, NULL AS tier, NULL AS name
+    UNION
+    SELECT p.* FROM above, LATERAL (
+        SELECT parent, code, tier, CASE WHEN %(in_chinese)s THEN name_zh ELSE name_en END
+        FROM place WHERE code = above.parent OFFSET 0
+    ) p
 )
-SELECT code, parent, tier, CASE WHEN :in_chinese THEN name_zh ELSE name_en END AS name FROM above
-""")
+SELECT code, parent, tier, name FROM above WHERE code IS NOT NULL
+"""
 _WAITING = "WHERE settled_at IS NULL AND building IN (SELECT code FROM place WHERE parent = ANY(%(grids)s))"
 _NUMBER = re.compile(r"[0-9]+")
 
@@ -47,16 +58,15 @@ def read_rows(
     """Return a row for each person, by grid and address."""
     homes = _load_addresses(connection, {each.household for each in people}, in_chinese=in_chinese)
     order = {code: _NUMBER.sub(lambda n: n[0].zfill(6), home["household"]) for code, home in homes.items()}
-    found = connection.execute(_PERSONS, {"ids": [each.person_id for each in people]}).mappings()
-    records = {row["person_id"]: row for row in iter_yielding(found)}
+    params = {"ids": [each.person_id for each in people], "with_since": ListColumn.SINCE in columns}
+    records = {each["person_id"]: each for each in direct.records(connection, _PERSONS, params)}
     reported = _find_reported_departures(connection, people)
     # Somebody may have left or been deleted since the selection.
     present = (each for each in sorted(people) if each.person_id in records)
     return tuple(
         _make_row(
             each,
-            records[each.person_id],
-            homes[each.household] | {"approved": _format_cell(each.person_id in approved)},
+            records[each.person_id] | homes[each.household] | {"approved": each.person_id in approved},
             columns,
             reported.get(each.person_id, UNSET),
         )
@@ -89,14 +99,14 @@ def _load_addresses(
     connection: Connection, households: Collection[str], *, in_chinese: bool
 ) -> dict[str, dict[str, str]]:
     """Return the parts of each household's address, by column."""
-    rows = connection.execute(_PLACES, {"households": list(households), "in_chinese": in_chinese})
-    places = {row.code: row for row in rows}
+    rows = direct.rows(connection, _PLACES, {"households": list(households), "in_chinese": in_chinese})
+    places = {code: (parent, tier, name) for code, parent, tier, name in rows}
     homes = {}
     for household in iter_yielding(households):
         code, names = household, {"building": "", "doorway": "", "street": ""}
         while code in places:
-            names[places[code].tier] = places[code].name
-            code = places[code].parent
+            code, tier, name = places[code]
+            names[tier] = name
         homes[household] = names | {
             "door": names["household"].removeprefix(names["doorway"]).lstrip(", "),
             "doorway": names["doorway"].removeprefix(names["building"]).lstrip(", "),
@@ -106,19 +116,17 @@ def _load_addresses(
 
 def _make_row(
     person: SelectedPerson,
-    record: sa.RowMapping,
-    home: dict[str, str],
+    record: dict[str, Any],
     columns: Sequence[ListColumn],
     reported: ReportedDeparture | UnsetType,
 ) -> ResidentListRow:
-    values = {**record, **home, **asdict(person.facts), "age": person.age}
+    values = {**record, **asdict(person.facts), "age": person.age}
+    key, vault = str(person.person_id), get_person_settings().vault
     for column in SEALED:
         if column in columns:
-            values[column] = decrypt_column(
-                record[column], person.person_id, column, get_person_settings().vault
-            )
+            values[column] = decrypt_column(record[column], key, column, vault)
     if ListColumn.SEX in columns and person.facts.sex is None:
-        values["sex"] = read_sex_from_number(record["id_number"], person.person_id)
+        values["sex"] = read_sex_from_number(record["id_number"], key)
     return ResidentListRow(
         person_id=person.person_id,
         cells=tuple(_format_cell(values[each]) for each in columns),
