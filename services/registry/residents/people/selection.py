@@ -8,10 +8,10 @@ from math import inf
 from uuid import UUID
 
 import msgspec
-import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
+from chassis.data import direct
 from chassis.refusal import Forbidden
 from chassis.yielding import iter_yielding
 from contracts.registry.views.facts import PersonFacts, Sex
@@ -24,18 +24,20 @@ from services.registry.residents.people.settings import get_person_settings
 _ID_NUMBER_LENGTH = 18
 # OFFSET 0 keeps the planner to the indexes: it would otherwise scan the whole district. It finds persons
 # sooner in the order of their ids.
-_RESIDENTS = sa.text("""
+_RESIDENTS = """
 WITH RECURSIVE below AS (
     SELECT code, tier, place_above(code, 'grid') AS grid,
-           CAST(:place AS text) IS NULL
-           OR place_above(code, (SELECT tier FROM place WHERE code = :place)) = :place AS is_wanted
-    FROM place WHERE code = ANY(:within) AND tier <> 'street'
+           CAST(%(place)s AS text) IS NULL
+           OR place_above(code, (SELECT tier FROM place WHERE code = %(place)s)) = %(place)s AS is_wanted
+    FROM place WHERE code = ANY(%(within)s) AND tier <> 'street'
     UNION ALL
-    SELECT p.code, p.tier, CASE WHEN p.tier = 'grid' THEN p.code ELSE grid END, is_wanted OR p.code = :place
+    SELECT p.code, p.tier, CASE WHEN p.tier = 'grid' THEN p.code ELSE grid END,
+           is_wanted OR p.code = %(place)s
     FROM below, LATERAL (SELECT code, tier FROM place WHERE parent = below.code OFFSET 0) p
     WHERE below.tier <> 'household'
 )
-SELECT code, grid, CAST(home.person_id AS text), birthday, facts, CASE WHEN :by_sex THEN id_number END
+SELECT code, grid, home.person_id, CAST(home.person_id AS text), birthday, facts,
+       CASE WHEN %(by_sex)s THEN id_number END
 FROM (
     SELECT code, grid, person_id
     FROM below, LATERAL (
@@ -46,7 +48,7 @@ FROM (
     SELECT birthday, facts, id_number FROM person
     WHERE person_id = home.person_id AND died_on IS NULL OFFSET 0
 ) living
-""")
+"""
 
 
 class SelectedPerson(msgspec.Struct, frozen=True, gc=False, order=True):
@@ -72,18 +74,19 @@ def select_people(
         raise Forbidden("only the service centre's clerks can list who is approved for a service")
     vault, day = get_person_settings().vault, wanted.age_on or today
     params = {"within": list(within), "place": wanted.place, "by_sex": bool(wanted.sex)}
-    rows = connection.execute(_RESIDENTS, params).all()
+    # As text, the encrypted columns would be twice as long.
+    rows = direct.get_driver(connection).execute(_RESIDENTS, params, binary=True).fetchall()
     occupants = Counter([row[0] for row in rows])
-    left_alone = find_left_alone(connection, [UUID(row[2]) for row in rows if occupants[row[0]] == 1])
+    left_alone = find_left_alone(connection, [row[2] for row in rows if occupants[row[0]] == 1])
     # Most people share their facts with many others.
     decode = cache(decode_facts)
     youngest, oldest = wanted.min_age or 0, inf if wanted.max_age is None else wanted.max_age
     people = []
-    for household, grid, key, birthday, sealed, id_number in iter_yielding(rows):
+    for household, grid, person_id, key, birthday, sealed, id_number in iter_yielding(rows):
         if not youngest <= (age := compute_age(birthday, day)) <= oldest:
             continue
-        # Decryption needs the id as text; the standard library's conversions would cost as much again.
-        person_id, facts = msgspec.convert(key, UUID), decode(decrypt_column(sealed, key, FACTS, vault))
+        # Decryption needs the id as text; converting it here would cost as much again.
+        facts = decode(decrypt_column(sealed, key, FACTS, vault))
         if left_alone and person_id in left_alone:
             facts = replace(facts, lives_alone=True)
         if id_number and facts.sex is None:
@@ -107,6 +110,8 @@ def read_sex_from_number(sealed: bytes | None, person_id: UUID | str) -> Sex | N
 
 def filter_by_facts(people: Sequence[SelectedPerson], wanted: PeopleFilter) -> list[SelectedPerson]:
     """Return the people who meet a filter's conditions on their facts."""
+    if not (wanted.sex or wanted.hukou or wanted.tenure or wanted.needs):
+        return list(people)
     fitting = {facts for facts in {each.facts for each in people} if _has_facts(facts, wanted)}
     return [each for each in people if each.facts in fitting]
 
