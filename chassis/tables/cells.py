@@ -1,7 +1,10 @@
 """Cells and rows of a table, and how their text is normalised. Pure."""
 
+import re
 from typing import NamedTuple
 from unicodedata import normalize
+
+import msgspec
 
 # Full-width letters, digits and signs, which Chinese input methods write, and the blanks between them.
 _HALF_WIDTH = {code: code - 0xFEE0 for code in range(0xFF01, 0xFF5F)} | dict.fromkeys(
@@ -14,9 +17,11 @@ _INVISIBLE: dict[int, str | None] = dict.fromkeys(
 _DASHES = dict.fromkeys((0x2010, 0x2011, 0x2012, 0x2013, 0x2014, 0x2015, 0x2212), "-")
 _PLAIN = _HALF_WIDTH | _INVISIBLE
 _COMPACT = _PLAIN | _DASHES
+# Few texts have any of these, and searching is much quicker than translating.
+_UNUSUAL = re.compile(f"[{''.join(map(chr, _COMPACT))}]")
 
 
-class Cell(NamedTuple):
+class Cell(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The content of a cell; `numeric` if the spreadsheet stores a number, which has at most 15 digits."""
 
     text: str
@@ -33,7 +38,7 @@ class Marks(NamedTuple):
 NO_MARKS = Marks()
 
 
-class Row(NamedTuple):
+class Row(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """A row with its number in the spreadsheet.
 
     `hidden` is true if the spreadsheet hides the row or filters it out. A `delimited` row comes from a text
@@ -59,9 +64,12 @@ def to_half_width(text: str) -> str:
 
     Combining accents, which macOS writes separately, are composed with their letters.
     """
-    return text if text.isascii() else normalize("NFC", text.translate(_PLAIN))
+    if text.isascii():
+        return text
+    return normalize("NFC", text.translate(_PLAIN) if _UNUSUAL.search(text) else text)
 
 
 def compact(text: str) -> str:
     """Return a text in half width, without spaces and with plain hyphens, for numbers and codes."""
-    return "".join((text if text.isascii() else text.translate(_COMPACT)).split())
+    is_plain = text.isascii() or not _UNUSUAL.search(text)
+    return "".join((text if is_plain else text.translate(_COMPACT)).split())

@@ -78,17 +78,18 @@ def build_table(match: Match, *, max_rows: int) -> Table:
     """Return the lines below a heading. Raises: InvalidFile."""
     match.require_settled()
     rows, heading, layout = match.rows, match.heading, match.layout
-    named = sorted(
-        (column for column in heading.columns if column.name in layout.columns),
-        key=lambda column: layout.rank_heading(column.heading),
-    )
+    named = [
+        (column.position, column.name)
+        for column in sorted(heading.columns, key=lambda column: layout.rank_heading(column.heading))
+        if column.name is not None and column.name in layout.columns
+    ]
     lines, passed_over = [], []
     end = max((column.position + 1 for column in heading.columns), default=0)
     width = len(rows[heading.below - 1].cells)
     for row in iter_yielding(rows[heading.below :]):
         line = _build_line(row, named, layout)
-        if surplus := tuple(at for at in range(end, len(row.cells)) if not _is_empty(row.cells[at])):
-            line = line._replace(surplus=surplus, shifted=row.delimited and surplus[-1] >= width)
+        if surplus := [at for at in range(end, len(row.cells)) if not _is_empty(row.cells[at])]:
+            line = line._replace(surplus=tuple(surplus), shifted=row.delimited and surplus[-1] >= width)
         if _should_skip(row, line, heading, layout):
             passed_over.append(row.number)
         elif not layout.extras.issuperset(line.cells):
@@ -119,13 +120,12 @@ def _should_skip(row: Row, line: Line, heading: Heading, layout: Layout) -> bool
     """Return whether a row holds a total or a note, or is the heading again."""
     if headings.is_repeated(row, heading, layout):
         return True
-    filled = [cell.text for cell in row.cells if not _is_empty(cell)]
-    first = compact(filled[0]) if filled else ""
+    filled = (cell.text for cell in row.cells if not _is_empty(cell))
+    first = compact(next(filled, ""))
     if not first or _TOTAL_ALONE.fullmatch(first):
         return True
-    if not layout.list_missing(line.cells):
-        return False
-    return _TOTAL.match(first) is not None or (len(filled) == 1 and _NOTE.match(first) is not None)
+    is_remark = _TOTAL.match(first) is not None or (_NOTE.match(first) is not None and not any(filled))
+    return is_remark and bool(layout.list_missing(line.cells))
 
 
 def _is_empty(cell: Cell) -> bool:
@@ -136,22 +136,19 @@ def _is_empty(cell: Cell) -> bool:
     return not end or _EMPTY.fullmatch(compact(cell.text)) is not None
 
 
-def _build_line(row: Row, named: Sequence[Column], layout: Layout) -> Line:
+def _build_line(row: Row, named: Sequence[tuple[int, str]], layout: Layout) -> Line:
     cells: dict[str, Cell] = {}
-    differing = set[str]()
-    for column in named:
-        cell = row.cells[column.position] if column.position < len(row.cells) else None
-        if column.name is None or cell is None or _is_empty(cell):
+    differing: set[str] = set()
+    for position, name in named:
+        if position >= len(row.cells) or _is_empty(cell := row.cells[position]):
             continue
-        if column.name in layout.identifying and is_stand_in(cell.text):
+        if name in layout.identifying and is_stand_in(cell.text):
             continue
-        before = cells.setdefault(column.name, cell)
-        if (
-            before is not cell
-            and column.name not in layout.alternatives
-            and compact(before.text) != compact(cell.text)
-        ):
-            differing.add(column.name)
+        before = cells.setdefault(name, cell)
+        if before is cell or name in layout.alternatives:
+            continue
+        if compact(before.text) != compact(cell.text):
+            differing.add(name)
     line = Line(row.number, cells, frozenset(differing), row.cells, row.hidden, marks=row.marks)
     if not row.marks.struck:
         return line

@@ -22,7 +22,7 @@ def iter_rows(content: bytes, knows: Callable[[str], bool]) -> Iterator[Row]:
     number = 0
     try:
         for number, cells in enumerate(_open_csv(text, _detect_delimiter(text, knows)), start=1):
-            if any(each and not each.isspace() for each in cells):
+            if "".join(cells).strip():
                 yield Row(number, [Cell(each.strip()) for each in cells], delimited=True)
     except csv.Error as error:
         if '"' in text:

@@ -141,6 +141,8 @@ def write_list(results: Mapping[str, Sequence[str]]) -> bytes:
 
 def _to_value(cell: Cell | None) -> str | int:
     """Return a cell as a number if the city's file had one there, and otherwise as text."""
-    text, numeric = cell or Cell("")
-    is_number = numeric and text.isdecimal() and len(text) <= _SHORT_NUMBER and text[0] != "0"
+    if cell is None:
+        return ""
+    text = cell.text
+    is_number = cell.numeric and text.isdecimal() and len(text) <= _SHORT_NUMBER and text[0] != "0"
     return int(text) if is_number else text

@@ -98,6 +98,6 @@ def _parse_birthday(line: Line, faults: Faults, number: str | None) -> date | No
 
 def _parse_day_or_none(line: Line, column: str) -> date | None:
     try:
-        return parse_day(line.text(column) or "")
+        return parse_day(text) if (text := line.text(column)) else None
     except Unreadable:
         return None

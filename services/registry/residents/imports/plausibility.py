@@ -32,7 +32,7 @@ _NUMBER = re.compile(r"[-\d./年月日Xx]{6,}")
 def question_struck_cells(lines: Iterable[Line], faults: Faults) -> Iterator[Line]:
     """Yield the rows without their struck optional cells. Any other struck cell puts its row in doubt."""
     for line in lines:
-        left_out = set[str]()
+        left_out: set[str] = set()
         if not line.struck <= _OPTIONAL:
             faults.confirm_row(line.number, "row", "struck_row")
         elif line.struck:

@@ -98,7 +98,7 @@ class PresenceReader:
     def read(self, line: Line) -> tuple[Line, Absence | None]:
         """Return the row without any note after its name, and the clearest sign that the person is gone."""
         # Nearly every row of a plain list mentions nothing at all.
-        written = "|".join(line.cells[each].text for each in line.cells.keys() & {self._name, *_LENIENT})
+        written = "|".join([line.cells[each].text for each in (self._name, *_LENIENT) if each in line.cells])
         if not self._columns and not self._wording.hint.search(compact(written).lower()):
             return line, None
         texts = [*self.iter_notes(line), *((each, line.text(each) or "") for each in _LENIENT)]

@@ -38,4 +38,4 @@ def find_newly_vacant_flats(connection: Connection, placed: Placed, faults: Faul
 
 
 def _says_vacant(line: Line) -> bool:
-    return any(cell.text in SAYS_VACANT for cell in line.row)
+    return not SAYS_VACANT.isdisjoint([cell.text for cell in line.row])

@@ -15,16 +15,17 @@ FOUND = ("id_number", "phone")
 
 def encrypt_person(person: Person, vault: Vault) -> dict[str, Any]:
     """Convert a person to an encrypted row."""
+    key = str(person.person_id)
     row: dict[str, Any] = {
         "person_id": person.person_id,
         "birthday": person.birthday,
         "died_on": person.died_on,
         "id_kind": person.id_kind.value,
-        FACTS: vault.seal(encode_facts(person.facts), ColumnRef(TABLE, person.person_id, FACTS)),
+        FACTS: vault.seal(encode_facts(person.facts), ColumnRef(TABLE, key, FACTS)),
     }
     for column in SEALED:
         text = getattr(person, column)
-        row[column] = None if text is None else vault.seal(text, ColumnRef(TABLE, person.person_id, column))
+        row[column] = None if text is None else vault.seal(text, ColumnRef(TABLE, key, column))
     for column in FOUND:
         text = getattr(person, column)
         row[f"{column}_index"] = None if text is None else vault.compute_person_index(text, column=column)

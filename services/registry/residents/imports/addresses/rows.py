@@ -24,6 +24,7 @@ from services.registry.residents.people.person import Household
 _CODES = {ImportKind.PERSONS: ("household",), ImportKind.UNITS: ("place", "code")}
 _IS_ADDRESS = re.compile(r"[\u4e00-\u9fff#].*\d|\d.*[\u4e00-\u9fff#]|单元|^\d+-\d+-\d+$")
 _LOOKED_AT = 100
+_BLANK = Cell("")
 SAYS_VACANT = frozenset({"空户", "空房", "空置", "空置房", "空关", "房屋空置", "闲置", "无人居住", "未入住"})
 _NOBODY = frozenset({None, "空", "无人", *SAYS_VACANT})
 _OF_A_HOME = frozenset({*ADDRESS, *FACT_COLUMNS, "household", "name"})
@@ -114,7 +115,7 @@ def _read_address(
     code = _read_code(line, columns)
     if code and normalise_code(code) in known:
         return None
-    written = Written._make(line.text(name) or "" for name in Written._fields)
+    written = Written._make([line.cells.get(name, _BLANK).text for name in Written._fields])
     if written.flat or written.home:
         return written
     if code:
