@@ -17,6 +17,7 @@ import msgspec
 from chassis.folding import fold_text
 from chassis.refusal import Invalid
 from contracts.states import CaseState
+from contracts.vocabulary import Role
 from services.intake.search.tags import build_tag, list_time_tags
 
 MAX_SEARCH_LENGTH = 40
@@ -28,6 +29,7 @@ _RUN = pattern(r"[^\W_]+")
 _DIGITS = pattern(r"[0-9]{3,}")
 _PAIR, _TRIPLE = 2, 3
 _OF_THE_PLACE = "@"
+CALL = build_tag("reported_by", Role.HOTLINE)
 CONFIDENTIAL = build_tag("report", "confidential")
 SET_ASIDE = frozenset({CaseState.MERGED, CaseState.REFUSED, CaseState.CANCELLED})
 
@@ -43,6 +45,7 @@ class IndexedFields(NamedTuple):
     grid: str
     category: str | None
     lead: str | None
+    reported_by: str
     reporter_id: UUID | None
     state: str
 
@@ -166,6 +169,8 @@ def _list_field_tags(case: IndexedFields) -> Iterator[str]:
     for name in ("category", "lead", "reporter_id"):
         if (code := getattr(case, name)) is not None:
             yield build_tag(name, code)
+    if case.reported_by == Role.HOTLINE:
+        yield CALL
     # Only final states are indexed, so that most steps leave the index as it is.
     if case.state in SET_ASIDE:
         yield build_tag("state", case.state)

@@ -19,12 +19,11 @@ from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.search_conditions import (
     IS_INDEX_ROW,
     KEYS,
-    IndexRow,
     build_searchable,
     contains_words,
     may_be_visible,
 )
-from services.intake.case.model.expressions import IS_CALL, MEANING
+from services.intake.case.model.expressions import MEANING
 from services.intake.case.model.tables import cases, words
 from services.intake.reference.meanings import FIRST_MEANING, index_meanings
 from services.intake.reference.values import Category
@@ -51,7 +50,6 @@ _TEXTS = (
     .offset(inline(0))
     .lateral("texts")
 )
-_ROW = IndexRow(_TEXTS, IS_CALL)
 # Compiling these long conditions takes longer than running them.
 _WITHOUT_JIT = sa.text("SELECT set_config('jit', 'off', true)")
 
@@ -120,8 +118,8 @@ class _WiderSearch:
 
     def __init__(self, listing: Listing, scope: Scope) -> None:
         self._listing, self._scope = listing, scope
-        self._text, _, self._address = build_searchable(listing, _ROW)
-        self._is_exact_match = contains_words(listing, _ROW)
+        self._text, _, self._address = build_searchable(listing, _TEXTS)
+        self._is_exact_match = contains_words(listing, _TEXTS)
 
     def select_candidates(self, clauses: list[_Clause]) -> Query:
         """Select the newest cases that meet all clauses, except the exact matches.

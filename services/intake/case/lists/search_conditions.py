@@ -10,28 +10,14 @@ from chassis.masking import INDEXED_NUMBER
 from services.intake.case.access.conditions import is_supported_by, list_grants
 from services.intake.case.lists.conditions import Listing, collect_column_filters, contains
 from services.intake.case.lists.filters import Filters
-from services.intake.case.model.expressions import IS_CALL
 from services.intake.case.model.tables import cases, words
 from services.intake.search.tags import build_tag
-from services.intake.search.terms import CONFIDENTIAL, SET_ASIDE, may_be_case_number
+from services.intake.search.terms import CALL, CONFIDENTIAL, SET_ASIDE, may_be_case_number
 from services.visibility import Visibility
 
 KEYS = words.c["keys"]
 IS_INDEX_ROW = words.c.case_id == cases.c.case_id
 _NOTHING = inline("")
-
-
-class IndexRow(NamedTuple):
-    """A case's row in the search index, and the condition that the hotline took the case.
-
-    The condition is needed because the index has no key for hotline calls.
-    """
-
-    table: sa.FromClause
-    is_call: Condition
-
-
-_ROW = IndexRow(words, sa.exists().where(IS_INDEX_ROW, IS_CALL).correlate(words))
 
 
 class Searchable(NamedTuple):
@@ -42,19 +28,19 @@ class Searchable(NamedTuple):
     address: Expression
 
 
-def build_searchable(listing: Listing, row: IndexRow = _ROW) -> Searchable:
+def build_searchable(listing: Listing, row: sa.FromClause = words) -> Searchable:
     """Return what the caller may search in a row of the index."""
-    columns, visibility = row.table.c, listing.visibility
+    columns, visibility = row.c, listing.visibility
     address = _build_readable(visibility, row, columns.address, redacted=_NOTHING)
     return Searchable(
         text=_build_readable(visibility, row, columns.text, redacted=columns.redacted),
         number=columns.number,
-        address=sa.case((_covers(listing.places, row, _list_tags(listing.places)), address), else_=_NOTHING),
+        address=sa.case((_covers(listing.places, row), address), else_=_NOTHING),
     )
 
 
 def _build_readable(
-    visibility: Visibility, row: IndexRow, column: Expression, *, redacted: Expression
+    visibility: Visibility, row: sa.FromClause, column: Expression, *, redacted: Expression
 ) -> Expression:
     """Return the part of a column that `disclosure.py` lets the caller read.
 
@@ -62,8 +48,8 @@ def _build_readable(
     """
     if visibility.confidential:
         return column
-    keys = row.table.c["keys"]
-    as_staff = _covers(visibility, row, _list_tags(visibility, "community", "grid"))
+    keys = row.c["keys"]
+    as_staff = _covers(visibility, row, "community", "grid", "calls")
     # A department's own search contains only its cases, including those that it co-handles.
     handles_all = visibility.department is not None and visibility.reporter_id is None
     as_department = sa.true() if handles_all else keys.overlap(_list_tags(visibility, "lead", "area"))
@@ -76,19 +62,12 @@ def _build_readable(
     )
 
 
-def _covers(visibility: Visibility, row: IndexRow, tags: list[str]) -> Condition:
-    """Return the condition that a visibility covers a row of the index.
-
-    It does if it grants the whole district, if the row has one of `tags`, or if it grants hotline calls and
-    the row is one.
-    """
-    if visibility.district:
-        return sa.true()
-    has_tag: Condition = row.table.c["keys"].overlap(tags)
-    return sa.or_(has_tag, row.is_call) if visibility.calls else has_tag
+def _covers(visibility: Visibility, row: sa.FromClause, *columns: str) -> Condition:
+    """Return the condition that a visibility covers a row of the index; `columns` are as in `_list_tags`."""
+    return sa.true() if visibility.district else row.c["keys"].overlap(_list_tags(visibility, *columns))
 
 
-def contains_words(listing: Listing, row: IndexRow = _ROW) -> Condition:
+def contains_words(listing: Listing, row: sa.FromClause = words) -> Condition:
     """Return the condition that each search word occurs in the text, number or visible address."""
     text, number, address = build_searchable(listing, row)
     found = []
@@ -113,7 +92,7 @@ def has_search_keys(listing: Listing, *, by_time: bool = False) -> Condition:
     in_address = sa.and_(
         *always,
         *(KEYS.overlap(listing.bind(f"key_{index}")) for index in range(len(listing.sought.keys))),
-        _covers(listing.places, _ROW, _list_tags(listing.places)),
+        _covers(listing.places, words),
     )
     return sa.or_(in_address, *(sa.and_(in_text, each) for each in _list_text_only_conditions(listing)))
 
@@ -134,8 +113,8 @@ def _list_text_only_conditions(listing: Listing) -> Iterator[Condition]:
 def may_be_visible(listing: Listing) -> Condition:
     """Return a condition on index rows that every visible case meets, to discard others early."""
     seen = listing.seen
-    # The index has no key for calls or co-handlers.
-    if seen.district or seen.calls or seen.department is not None:
+    # The index has no key for co-handlers.
+    if seen.district or seen.department is not None:
         return sa.true()
     supported = [] if seen.reporter_id is None else [is_supported_by(words.c.case_id, seen.reporter_id)]
     return sa.or_(KEYS.overlap(_list_tags(seen)), *supported)
@@ -144,6 +123,8 @@ def may_be_visible(listing: Listing) -> Condition:
 def _list_tags(visibility: Visibility, *columns: str) -> list[str]:
     """Return the index keys of a visibility's rules, limited to the rules on `columns` if any are given."""
     tags = [build_tag(*rule) for rule in list_grants(visibility) if not columns or rule.column in columns]
+    if visibility.calls and (not columns or "calls" in columns):
+        tags.append(CALL)
     area = visibility.area if not columns or "area" in columns else ()
     return tags + [build_tag("community", code) for code in area]
 

@@ -40,6 +40,7 @@ from tests.integration.intake.district import (
     somebody,
 )
 from tests.integration.intake.running import Intake
+from tests.support.migrations import run_again
 from tests.support.traits import traits_of
 
 INSPECTOR = somebody("inspector")
@@ -154,6 +155,19 @@ def test_the_hotline_finds_a_colleagues_call_by_number_words_address_and_caller(
     assert get_case(intake.database, HOTLINE, GetCase(case_id=call.case_id)).address == "赛鱼路 15 号"
     with pytest.raises(NotFound):
         get_case(intake.database, HOTLINE, GetCase(case_id=by_phone.case_id))
+
+
+def test_the_hotline_finds_the_calls_that_an_earlier_release_indexed(intake: Intake) -> None:
+    call = reported(intake, HOTLINE, caller=uuid4())
+    reported(intake)
+    with intake.database.engine.begin() as connection:
+        connection.execute(sa.text("UPDATE case_words SET keys = array_remove(keys, 'reported_by:hotline')"))
+    assert calls(intake, "路灯") == []
+    run_again(intake.database, "services.intake.migrations.versions.0104_search_keys_of_calls")
+    assert calls(intake, "路灯") == [call.case_id]
+    assert intake.rows("SELECT case_id FROM case_words WHERE :tag = ANY(keys)", tag=terms.CALL) == [
+        (call.case_id,)
+    ]
 
 
 def test_a_window_finds_by_the_caller_what_staff_took_and_nothing_that_she_reported_herself(
