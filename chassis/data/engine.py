@@ -3,9 +3,12 @@
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
+from typing import Any
 
 import msgspec
+import psycopg
 import sqlalchemy as sa
+from psycopg.adapt import Loader
 from sqlalchemy import Connection, Engine
 
 from chassis.context import Context
@@ -22,6 +25,17 @@ CONNECT_TIMEOUT_S = 4
 POOL_WAIT_S = 5.0
 # A host that loses power closes no connection. By default the server would keep its locks for two hours.
 SERVER_KEEPALIVES = "-c tcp_keepalives_idle=5 -c tcp_keepalives_interval=2 -c tcp_user_timeout=12000"
+
+
+class _JsonLoader(Loader):
+    """Decodes JSON without a call in Python; psycopg's own loader makes two for each value."""
+
+    load = staticmethod(msgspec.json.Decoder().decode)  # type: ignore[assignment]
+
+
+def _load_json_directly(connection: psycopg.Connection[Any], _record: object) -> None:
+    for name in ("json", "jsonb"):
+        connection.adapters.register_loader(name, _JsonLoader)
 
 
 class Database:
@@ -63,7 +77,6 @@ class Database:
             # Everything below ends its own transaction; the pool's additional rollback would cost a round
             # trip.
             pool_reset_on_return=None,
-            json_deserializer=msgspec.json.decode,
             # Parameters may contain personal text, so they must not appear in errors and logs.
             hide_parameters=True,
             connect_args={
@@ -80,6 +93,7 @@ class Database:
         if isinstance(self.engine.pool, FailFastPool) and breaker is not None:
             self.engine.pool.breaker = breaker
         sa.event.listen(self.engine, "do_connect", partial(connect, timeout_s, breaker))
+        sa.event.listen(self.engine, "connect", _load_json_directly)
         sa.event.listen(self.engine, "do_execute", send_if_unprepared)
         IdleConnections(self.engine)
 
