@@ -1,8 +1,8 @@
 """Stores and journals for a single table, whose columns have the same names as the values' fields."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import compress
-from operator import attrgetter, is_not
+from operator import attrgetter, is_not, itemgetter
 from typing import Any, ClassVar, Literal, NamedTuple, get_args
 
 import msgspec
@@ -55,7 +55,8 @@ class _TableMapping[V]:
     @classmethod
     def read(cls, connection: Connection, clause: str, parameters: Mapping[str, object]) -> list[V]:
         """Return the values of the rows selected by a fixed `clause`, e.g. `WHERE …` or `JOIN …`."""
-        return [cls.from_row(row) for row in cls._iter_rows(connection, clause, parameters)]
+        rows = direct.rows(connection, f"{cls._select} {clause}", parameters)
+        return [cls.from_row(row) for row in cls._name_columns(rows)]
 
     @classmethod
     def select(cls) -> sa.Select[*tuple[Any, ...]]:
@@ -70,8 +71,7 @@ class _TableMapping[V]:
         params: Mapping[str, object] | None = None,
     ) -> list[V]:
         """Run a query that was started with `select`, and return its values."""
-        rows = connection.execute(query, params)
-        return [cls.from_row(dict(zip(cls._columns, row, strict=True))) for row in rows]
+        return [cls.from_row(row) for row in cls._name_columns(connection.execute(query, params))]
 
     @classmethod
     def from_row(cls, row: Mapping[str, Any]) -> V:
@@ -89,12 +89,8 @@ class _TableMapping[V]:
         return dict(zip(cls._mapped_columns, cls._get(value), strict=False))
 
     @classmethod
-    def _iter_rows(
-        cls, connection: Connection, clause: str, parameters: Mapping[str, object]
-    ) -> Iterator[dict[str, Any]]:
-        """Yield the rows selected by `clause`, as dictionaries."""
-        for row in direct.rows(connection, f"{cls._select} {clause}", parameters):
-            yield dict(zip(cls._columns, row, strict=True))
+    def _name_columns(cls, rows: Iterable[Sequence[Any]]) -> Iterator[dict[str, Any]]:
+        return (dict(zip(cls._columns, row, strict=True)) for row in rows)
 
 
 class TableStore[K, V](_TableMapping[V], Store[K, V]):
@@ -117,12 +113,16 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
     @classmethod
     def find(cls, connection: Connection, keys: Iterable[K], *, lock: str = "") -> dict[K, V]:
         """Load the values that exist for `keys`, without a unit of work."""
-        # Keys may come from a caller, and PostgreSQL rejects null characters even in comparisons.
-        valid_keys = [key for key in keys if not isinstance(key, str) or "\0" not in key]
-        parts = [valid_keys] if len(cls._sql.key) == 1 else map(list, zip(*valid_keys, strict=True))
-        return cls._load_by_key(
-            connection, f"{cls._sql.by_key} {lock}", dict(zip(cls._sql.key, parts, strict=True))
-        )
+        return cls._load_by_key(connection, f"{cls._sql.by_key} {lock}", cls._bind_keys(keys))
+
+    @classmethod
+    def find_with[W](
+        cls, connection: Connection, other: type[TableStore[K, W]], keys: Collection[K]
+    ) -> tuple[dict[K, V], dict[K, W]]:
+        """Return what `find` returns of this store and of another with the same keys, in one round trip."""
+        queries = [(f"{each._select} {each._sql.by_key}", each._bind_keys(keys)) for each in (cls, other)]  # noqa: SLF001
+        own, others = direct.fetch_each(connection, queries)
+        return cls._index_by_key(own), other._index_by_key(others)  # noqa: SLF001
 
     def lock_where(self, clause: str, parameters: Mapping[str, object]) -> list[V]:
         """Load values by a clause that locks their rows."""
@@ -132,8 +132,7 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
 
     def lock_selected(self, query: sa.Select[*tuple[Any, ...]]) -> list[V]:
         """Load values by a query that was started with `select` and locks its rows."""
-        rows = (dict(zip(self._columns, row, strict=True)) for row in self.connection.execute(query))
-        found = self._index_by_key(rows)
+        found = self._index_by_key(self.connection.execute(query))
         self._loaded.update(found)
         return list(found.values())
 
@@ -177,14 +176,22 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
     def _load_by_key(
         cls, connection: Connection, clause: str, parameters: Mapping[str, object]
     ) -> dict[K, V]:
-        return cls._index_by_key(cls._iter_rows(connection, clause, parameters))
+        return cls._index_by_key(direct.rows(connection, f"{cls._select} {clause}", parameters))
 
     @classmethod
-    def _index_by_key(cls, rows: Iterable[dict[str, Any]]) -> dict[K, V]:
+    def _bind_keys(cls, keys: Iterable[K]) -> dict[str, object]:
+        """Return the parameters of the clause `by_key`."""
+        # Keys may come from a caller, and PostgreSQL rejects null characters even in comparisons.
+        valid_keys = [key for key in keys if not isinstance(key, str) or "\0" not in key]
+        parts = [valid_keys] if len(cls._sql.key) == 1 else map(list, zip(*valid_keys, strict=True))
+        return dict(zip(cls._sql.key, parts, strict=True))
+
+    @classmethod
+    def _index_by_key(cls, rows: Iterable[Sequence[Any]]) -> dict[K, V]:
         found: dict[Any, V] = {}
-        for row in rows:
-            first, *rest = (row[name] for name in cls._sql.key)
-            found[(first, *rest) if rest else first] = cls.from_row(row)
+        get_key = itemgetter(*cls._sql.key)
+        for row in cls._name_columns(rows):
+            found[get_key(row)] = cls.from_row(row)
         return found
 
     def _key_to_columns(self, key: Any) -> dict[str, Any]:

@@ -39,7 +39,6 @@ from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_OPEN
 from services.intake.case.model.states import SIX_STEPS
 from services.intake.case.queries.cases import MAX_PAGE_SIZE
 from services.intake.case.store import reads
-from services.intake.case.store.repository import WaitStore
 from services.intake.hotline.tickets import tickets
 from services.intake.reference.meanings import FIRST_MEANING
 from services.intake.reference.regrouping import load_regrouping
@@ -251,7 +250,7 @@ def _load_visible_cases(
     connection: Connection, principal: Principal, case_ids: Sequence[UUID]
 ) -> Iterator[_Shown]:
     """Yield the cases that the caller may see, in the given order."""
-    cases, waits = reads.find_cases(connection, case_ids), WaitStore.find(connection, case_ids)
+    cases, waits = reads.find_cases_and_waits(connection, case_ids)
     supported = reads.filter_supported(connection, principal.account, case_ids)
     for case in (cases[each] for each in case_ids if each in cases):
         if disclosure := find_any_disclosure(principal, case, supports=case.case_id in supported):

@@ -86,7 +86,6 @@ from services.intake.case.steps.reaching import (
 from services.intake.case.store import reads
 from services.intake.case.store.merged import count_members, list_latest_members
 from services.intake.case.store.reads import is_responsible_for, list_erased_documents
-from services.intake.case.store.repository import WaitStore
 from services.intake.reference.public_categories import load_public_meanings
 from services.visibility import get_visibility
 
@@ -292,7 +291,7 @@ def _read_page(
     with database.reading() as connection:
         listing = expand_group(connection, listing)
         ids = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
-        cases, waits = reads.find_cases(connection, ids), WaitStore.find(connection, ids)
+        cases, waits = reads.find_cases_and_waits(connection, ids)
         summaries = [_summarise(cases[each], waits.get(each), principal) for each in ids]
         for extend in EXTEND_LIST.collect():
             summaries = extend(connection, summaries, cases, principal)
@@ -312,7 +311,7 @@ def _read_page_with_related(
         related = find_related_cases(connection, listing, meaning, build_scope(listing))
         ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
         ids += related[listed : listed + room]
-    cases, waits = reads.find_cases(connection, ids), WaitStore.find(connection, ids)
+    cases, waits = reads.find_cases_and_waits(connection, ids)
     summaries = []
     for case in map(cases.__getitem__, ids):
         readable = hide_unreadable(

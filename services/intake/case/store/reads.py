@@ -73,6 +73,13 @@ def find_cases(connection: Connection, case_ids: Iterable[UUID]) -> dict[UUID, C
     return CaseStore.find(connection, case_ids)
 
 
+def find_cases_and_waits(
+    connection: Connection, case_ids: Sequence[UUID]
+) -> tuple[dict[UUID, Case], dict[UUID, Wait | None]]:
+    """Return the cases of a page by id, and the time limits of those that have one."""
+    return CaseStore.find_with(connection, WaitStore, case_ids) if case_ids else ({}, {})
+
+
 def find_version(connection: Connection, case_id: UUID) -> int | None:
     """Return the version of a case, or None if it does not exist."""
     version: int | None = connection.scalar(_VERSION, {"case_id": case_id})
