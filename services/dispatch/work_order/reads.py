@@ -44,6 +44,8 @@ _RESTRICTION = sa.case(
     ),
     else_=_order.c.restriction,
 )
+# Written with `=`, the join for a few hundred open orders is planned as a scan of every case there is.
+_IS_OWN_CASE = _case.c.case_id == sa.any_(array([_order.c.case_id]))
 
 
 def _select_part_results() -> Expression:
@@ -99,7 +101,7 @@ def _select_details() -> Query:
         )
         .select_from(_order)
         .outerjoin(result, result.c.id == _order.c.result_id)
-        .outerjoin(_case, _case.c.case_id == _order.c.case_id)
+        .outerjoin(_case, _IS_OWN_CASE)
         .outerjoin(supervision, is_supervised)
         .outerjoin(asked, asked.c.id == sa.cast(text_at(_order.c.request, "statement_id"), sa.UUID))
         .outerjoin(ended, ended.c.id == sa.cast(text_at(_order.c.ending, "statement_id"), sa.UUID))
@@ -262,9 +264,7 @@ def list_page(connection: Connection, filters: OrderFilters) -> list[OrderDetail
 
 def select_visible(reader: Principal, department: str | None = None, *, drills: bool = False) -> sa.Subquery:
     """Select the orders that are not hidden from a reader who lists those of a department, or all."""
-    # Written with `=`, the join for a few hundred open orders is planned as a scan of every case there is.
-    is_own_case = _case.c.case_id == sa.any_(array([_order.c.case_id]))
-    query = sa.select(_order).outerjoin(_case, is_own_case).where(_is_visible_to(reader, department))
+    query = sa.select(_order).outerjoin(_case, _IS_OWN_CASE).where(_is_visible_to(reader, department))
     return (query if drills else query.where(~_order.c.sandbox)).subquery()
 
 
