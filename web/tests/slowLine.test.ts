@@ -16,6 +16,18 @@ test('the choice of a household has its place before the households have come', 
   expect(page.textContent).toBe('哪一户正在读取…')
 })
 
+test('queries that open together share a request, and a later one asks again', async () => {
+  let asked = 0
+  fakeServer(() => json({ items: [], asked: ++asked }))
+  const scope = effectScope()
+  const open = () => scope.run(() => useQuery(() => '/round/homes').data)!
+  const together = [open(), open()]
+  await expect.poll(() => together.map(each => each.value)).toMatchObject([{ asked: 1 }, { asked: 1 }])
+  const later = open()
+  await expect.poll(() => later.value).toMatchObject({ asked: 2 })
+  scope.stop()
+})
+
 test("a danger's place is called noted only once it has arrived", async () => {
   ;(await import('../src/api/call')).callAs('anna')
   await openOutbox('anna')

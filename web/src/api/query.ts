@@ -51,6 +51,14 @@ export function refreshTogether(queries: Iterable<OpenQuery>): void {
   for (const { read } of queries) void read(shared)
 }
 
+let requestsOfMoment: SharedRequests = new Map()
+
+/** Return the requests of queries that open together, such as those of a form's three household pickers. */
+function shareForMoment(): SharedRequests {
+  queueMicrotask(() => (requestsOfMoment = new Map()))
+  return requestsOfMoment
+}
+
 /** Reload all data of the current page. */
 export const refreshAll = (): void => refreshTogether(openQueries)
 
@@ -132,6 +140,6 @@ export function useCustomQuery<Address extends string, Value>(
     isDisposed = true
     openQueries.delete(open)
   })
-  watch(address, () => void refresh(), { immediate: true })
+  watch(address, () => void read(shareForMoment()), { immediate: true })
   return { data, at, error, refresh, set }
 }
