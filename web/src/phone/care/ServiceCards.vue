@@ -59,6 +59,13 @@ li {
   justify-items: center;
   break-inside: avoid;
 }
+/* A community has hundreds of doorways. */
+@media screen {
+  li {
+    content-visibility: auto;
+    contain-intrinsic-height: auto 16rem;
+  }
+}
 svg {
   width: 9rem;
   padding: var(--gap-2);
