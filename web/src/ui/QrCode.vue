@@ -5,8 +5,7 @@ import { computed } from 'vue'
 /** A page of this client as a QR code, for paper. */
 const props = defineProps<{ to: string }>()
 const code = computed(() => {
-  // Readers accept any mask. Trying all eight takes nine times as long, and a page of cards has hundreds of codes.
-  const { data, size } = encode(location.origin + props.to, { border: 0, maskPattern: 2 })
+  const { data, size } = encode(location.origin + props.to, { border: 0 })
   const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')))
   return { size, path: squares.join('') }
 })
