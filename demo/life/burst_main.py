@@ -6,24 +6,25 @@ from demo.life.setting import DISPATCHER, Days
 
 _GRID, _CATEGORY, _LEAD = "c05-g02", "0204", "GSS"
 _CALLS = (
-    ("b01", "家里从下午起就没水了，想问什么时候能来。"),
+    ("b01", "家里突然没水了，想问什么时候能来。"),
     ("b02", "楼前的路面往外冒水，家里水压很小。"),
     ("b03", "停水了，家里有老人，能不能送点水来。"),
 )
+_HELP = "已回电，送水车到后先给老人送两桶。"
 # Above the numbers of the sample cases.
 _FIRST_CALLER = 2000
 
 
 def begin(actors: Actors, days: Days) -> None:
-    """Open the incident, and take its calls."""
+    """Open the incident, take its calls, and answer the last one, which asks for help."""
     main_id = _open(actors, days)
     starts_at = actors.get(DISPATCHER, f"/incidents/{main_id}/public")["starts_at"]
     call = {"incident": main_id, "category": _CATEGORY, "channel": "hotline", "occurred_at": starts_at}
     for number, (building, text) in enumerate(_CALLS, _FIRST_CALLER):
         caller = actors.post("hotline", "/people/callers/notes", make_caller(number))["caller"]
-        actors.post(
-            "hotline", "/cases", call | {"building": f"{_GRID}-{building}", "text": text, "caller": caller}
-        )
+        report = call | {"building": f"{_GRID}-{building}", "text": text, "caller": caller}
+        case_id = actors.post("hotline", "/cases", report)["case_id"]
+    actors.post(DISPATCHER, f"/cases/{case_id}/help", {"text": _HELP})
     officer = f"officer-{_LEAD.lower()}"
     order = actors.wait_for_item(officer, f"/department/orders?case_id={main_id}")
     actors.post(officer, f"/department/orders/{order['order_id']}/signature", {})

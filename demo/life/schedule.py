@@ -25,6 +25,7 @@ from demo.life import (
 )
 from demo.life.election import BY_ELECTION, WHOLE_COMMITTEE
 from demo.life.setting import Days
+from demo.plans.moments import get_last_moment
 from demo.users import Users
 
 Part = Callable[[Actors, Days], None]
@@ -90,25 +91,15 @@ _SCHEDULE: tuple[tuple[int, float, tuple[Part, ...]], ...] = (
             BY_ELECTION.take_office,
             votes.certify_finished,
             votes.hand_out_running,
-            service.take_applications,
             canvass.start_gas_check,
             proceedings.answer_complaint,
             streets.carry_on,
         ),
     ),
-    (
-        -1,
-        16.6,
-        (
-            care.make_round,
-            doors.report_new,
-            disputes.record,
-            household.ask_for_more,
-            burst_main.begin,
-            streets.hand_in,
-        ),
-    ),
+    (-1, 16.6, (care.make_round, disputes.record, streets.hand_in)),
 )
+# These start clocks of a few hours, which would have run out since yesterday.
+_JUST_NOW = (burst_main.begin, doors.report_new, household.ask_for_more, service.take_applications)
 # These need no date in the past, so nobody waits for them. None may cause an order: the departments would
 # take it for a visitor's, and answer it.
 TODAY: dict[str, Part] = {
@@ -134,10 +125,9 @@ TODAY: dict[str, Part] = {
 def plan_life(now: datetime, users: Users) -> dict[datetime, list[Callable[[], None]]]:
     """Return the work for each time of the cell clock; its parts are idempotent and may run side by side."""
     actors, days = Actors(users), Days(now)
-    return {
-        days.moment(day, hour): [partial(part, actors, days) for part in parts]
-        for day, hour, parts in _SCHEDULE
-    }
+    schedule = {days.moment(day, hour): parts for day, hour, parts in _SCHEDULE}
+    schedule[get_last_moment(now)] = _JUST_NOW
+    return {at: [partial(part, actors, days) for part in parts] for at, parts in schedule.items()}
 
 
 def grant_this_year(now: datetime, users: Users) -> None:

@@ -4,7 +4,7 @@ No street lamp is out near her home: the tour's report of one would be offered a
 
 `last_days.csv` has a row for each case. Its `steps` happen at successive moments, three on a working day;
 `.` lets a moment pass, and `+` joins the steps of one moment. `when` is the number of moments since the last
-step, or the name of an earlier day; a `late` case is from last month, and is answered after its limit.
+step, `now`, or the name of an earlier day. A `late` case is from last month, and is answered after its limit.
 `loop` stands for the usual steps, and `day` for the same within one day.
 A fault in the reporter's home has the code of their flat as its `building`.
 """
@@ -69,6 +69,8 @@ def _parse_steps(steps: str, *, is_public: bool) -> list[str]:
 
 
 def _choose_times(when: str, number: int, moments: Moments, due: datetime) -> list[datetime]:
+    if when == "now":
+        return [moments.just_now]
     if when == "late":
         return [moments.month[0], moments.month[1], next(at for at in moments.all() if at > due)]
     if when.isdigit():

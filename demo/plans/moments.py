@@ -28,7 +28,8 @@ class Moments(NamedTuple):
 
     `recent` are the last working days with three moments each, and `daily` one moment on each earlier day of
     the cockpit's chart. `compared` are successive days before the chart, and `older` one day in each of some
-    earlier months. All others are the three moments of a single day.
+    earlier months. `year`, `month` and `weeks` are the three moments of a single day. `just_now` is for the
+    reports that nobody has read yet, whatever the day and hour.
     """
 
     year: list[datetime]
@@ -38,13 +39,15 @@ class Moments(NamedTuple):
     weeks: list[datetime]
     daily: list[datetime]
     recent: list[datetime]
+    just_now: datetime
 
     @classmethod
     def before(cls, now: datetime, calendar: Calendar) -> Self:
         """Return the moments of a demo that begins at `now`."""
         today = to_local_day(now)
         past = (at for day in _iter_working_days(today, calendar, -1) for at in _list_moments(day)[::-1])
-        recent = sorted(islice((at for at in past if at < now - _MARGIN), _RECENT))
+        just_now = get_last_moment(now)
+        recent = sorted(islice((at for at in past if at < just_now), _RECENT))
         earlier = _iter_working_days(recent[0].date() - DAY, calendar, -1)
         daily = sorted(
             _list_moments(day)[0] for day in takewhile(lambda day: day > today - _CHARTED, earlier)
@@ -58,11 +61,18 @@ class Moments(NamedTuple):
         )
         days = islice(_iter_working_days(today - _COMPARED_SINCE, calendar, 1), _COMPARED)
         compared = [_list_moments(day)[0] for day in days]
-        return cls(year, sorted(each[0] for each in older), month, compared, weeks, daily, recent)
+        return cls(year, sorted(each[0] for each in older), month, compared, weeks, daily, recent, just_now)
 
     def all(self) -> list[datetime]:
-        """Return every moment once, in the order of time."""
-        return sorted(set[datetime]().union(*self))
+        """Return every moment in office hours once, in the order of time."""
+        return sorted(
+            {*self.year, *self.older, *self.month, *self.compared, *self.weeks, *self.daily, *self.recent}
+        )
+
+
+def get_last_moment(now: datetime) -> datetime:
+    """Return the latest time to which the clock of a demo that begins at `now` is set."""
+    return now - _MARGIN
 
 
 def _iter_working_days(begin: date, calendar: Calendar, direction: int) -> Iterator[date]:

@@ -53,6 +53,15 @@ def test_every_kind_of_sample_is_there(demo):
     assert demo.person("operator").get("/setup").json()["ticked"]
 
 
+def test_the_dispatcher_opens_on_new_reports_and_a_few_late_ones(demo):
+    todos = items(demo, "dispatcher", "/desks/todos")
+    an_hour_ago = datetime.now(UTC) - timedelta(hours=1)
+    to_classify = [datetime.fromisoformat(each["since"]) for each in todos if each["kind"] == "triage"]
+    assert sum(since > an_hour_ago for since in to_classify) >= 4
+    assert 0 < sum(each["late"] for each in todos) < len(todos) / 3
+    assert "help" not in {each["kind"] for each in todos}
+
+
 def test_the_cockpit_shows_a_district(demo):
     overview = demo.person("inspector").get("/figures/overview").json()
     assert len(overview["communities"]) > 12
