@@ -3,13 +3,16 @@
 python -m tests.pictures http://127.0.0.1:8480 [NAME…]
 
 It changes no case. The first page's pictures are part of the web client, so build that afterwards.
+The bulletin's page needs Debian's libreoffice-writer and poppler-utils.
 """
 
 import re
+import subprocess
 from collections.abc import Callable
 from functools import cache
 from io import BytesIO
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 import click
@@ -109,6 +112,23 @@ def take(browser: Browser, base: str, picture: Picture, language: str) -> Image.
         return Image.open(BytesIO(page.screenshot()))
 
 
+def take_bulletin(browser: Browser, base: str) -> Image.Image:
+    """Return the first page of last month's bulletin, as high as a desk."""
+    options = {"viewport": DESK, "locale": "zh-CN", "service_workers": "block"}
+    with handset(browser, base, **options) as window, TemporaryDirectory() as folder:
+        window.use_session(session_of(base, "inspector"))
+        page = window.open("/cockpit/review")
+        with page.expect_download() as download:
+            page.get_by_text("下载通报").click()
+        download.value.save_as(Path(folder, "bulletin.docx"))
+        for command in (
+            "soffice --headless --convert-to pdf bulletin.docx",
+            f"pdftoppm -png -singlefile -scale-to {DESK['height']} bulletin.pdf bulletin",
+        ):
+            subprocess.run(command.split(), cwd=folder, check=True)
+        return Image.open(Path(folder, "bulletin.png")).copy()
+
+
 def side_by_side(pictures: list[Image.Image], gap: int = 24) -> Image.Image:
     size = (sum(each.width + gap for each in pictures) + gap, pictures[0].height + 2 * gap)
     whole, left = Image.new("RGB", size, "#cfdcdc"), gap
@@ -132,8 +152,9 @@ def main(base: str, names: tuple[str, ...]) -> None:
                     picture = take(browser, base.rstrip("/"), ON_FIRST_PAGE[name], language)
                     picture.thumbnail(FIRST_PAGE_MAX_SIZE, Image.Resampling.LANCZOS)
                     picture.save(FIRST_PAGE_FOLDER / f"{name}{suffix}", quality=75, method=6)
+        bulletin = take_bulletin(browser, base.rstrip("/"))
     parts = [Image.open(FOLDER / f"{name}{SUFFIXES['zh-CN']}") for name in IN_README]
-    side_by_side(parts).save(DOCS / "images" / "readme.webp", quality=90)
+    side_by_side([*parts, bulletin]).save(DOCS / "images" / "readme.webp", quality=90)
 
 
 if __name__ == "__main__":
