@@ -24,7 +24,7 @@ TRANSLATED = (
 # Reference, and ways to run a cell that the Chinese pages do not teach.
 ENGLISH_ONLY = {
     *("settings", "imports", "delivery", "speech", "two-hosts", "containers", "upgrading"),
-    "compliance",
+    *("privacy", "sign-in"),
 }
 OWN_SERVERS = re.compile(r"^## Your own PostgreSQL.*|^## By hand.*?(?=^## )", re.MULTILINE | re.DOTALL)
 COMMAND = re.compile(
