@@ -39,7 +39,7 @@ groups:
         annotations:
           summary: "The broker's queues have stopped / 消息总线的队列已停止"
           description: "The broker responds, but its quorum queues take and give nothing. It has to be restarted."
-          runbook_url: docs/runbook/broker-queues-stopped.md
+          runbook_url: docs/runbook/broker-alarm.md
 
       - alert: RelayWithoutLeader
         expr: |
@@ -50,7 +50,7 @@ groups:
         annotations:
           summary: "Nobody publishes the events of {{ $labels.database }} / 无中继进程"
           description: "No relay holds the database's lock: the relay is down, or a dead session holds the lock."
-          runbook_url: docs/runbook/relay-without-leader.md
+          runbook_url: docs/runbook/outbox-lag.md
 
       - alert: OutboxLag
         expr: max by (database) (qiaotou_outbox_oldest_seconds) > 30
@@ -68,7 +68,7 @@ groups:
         annotations:
           summary: "A destination of {{ $labels.database }} takes nothing / 目的队列退避中"
           description: "A queue is full or missing; the others are not held up by it."
-          runbook_url: docs/runbook/destination-held.md
+          runbook_url: docs/runbook/outbox-lag.md
 
       - alert: MessagesParked
         expr: qiaotou_inbox_parked_messages > 0
@@ -93,7 +93,7 @@ groups:
         annotations:
           summary: "{{ $value }} events of {{ $labels.service }} wait for one before them / 事件等待前序"
           description: "A gap in a sequence that does not close: the event before is parked or was lost."
-          runbook_url: docs/runbook/inbox-waiting.md
+          runbook_url: docs/runbook/messages-parked.md
 
       - alert: FiguresHeld
         expr: max by (service) (qiaotou_figures_held_seconds) > 300
@@ -110,7 +110,7 @@ groups:
         annotations:
           summary: "{{ $value }} messages lie in {{ $labels.queue }} / 队列积压"
           description: "The service is down or slower than what comes in."
-          runbook_url: docs/runbook/queue-backlog.md
+          runbook_url: docs/runbook/requests-fail.md
 
       - alert: DepartmentIsNotKeptUpWith
         # A queue of long messages is full of bytes long before; it takes 64 MiB.
@@ -147,7 +147,7 @@ groups:
         annotations:
           summary: "{{ $value }} dead letters in {{ $labels.queue }} / 死信"
           description: "The department's software gave the same order back again and again. ./qiaotou parked list"
-          runbook_url: docs/runbook/dead-letters.md
+          runbook_url: docs/runbook/department-away.md
 
       - alert: DeadLettersLie
         expr: sum by (queue) (rabbitmq_detailed_queue_messages{queue=~"department[.].+[.]dead", queue!="department.SBX.dead"}) > 0
@@ -156,7 +156,7 @@ groups:
         annotations:
           summary: "{{ $value }} dead letters have lain in {{ $labels.queue }} for half an hour / 死信未处置"
           description: "The department does not know of these orders: ./qiaotou parked list, then replay or skip"
-          runbook_url: docs/runbook/dead-letters.md
+          runbook_url: docs/runbook/department-away.md
 
       - alert: RequestsFail
         expr: |

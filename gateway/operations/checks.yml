@@ -75,12 +75,12 @@ groups:
       - alert: CertificateEnds
         check: { metric: qiaotou_certificate_left_seconds, below: 1_209_600 } # 14 days
         labels: { severity: ticket }
-        annotations: { runbook_url: docs/runbook/certificate-ends.md }
+        annotations: { runbook_url: docs/runbook/public-address-down.md }
 
       - alert: BrokerCertificateEnds
         check: { metric: qiaotou_broker_certificate_left_seconds, below: 1_209_600 } # 14 days
         labels: { severity: ticket }
-        annotations: { runbook_url: docs/runbook/certificate-ends.md }
+        annotations: { runbook_url: docs/runbook/public-address-down.md }
 
       - alert: AlertsNotMailed
         check: { metric: qiaotou_alert_mail_failing, above: 0 }

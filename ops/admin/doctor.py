@@ -379,5 +379,5 @@ def check_dead_letters(found: dict[str, int]) -> Finding:
     if not found:
         return Finding(GOOD, "dead letters", "none")
     text = ", ".join(f"{number} of {code}" for code, number in found.items())
-    zh = f"{ALERTS['DeadLetters'].advice.zh}见 docs/runbook/dead-letters.zh-CN.md。"
+    zh = f"{ALERTS['DeadLetters'].advice.zh}见 docs/runbook/department-away.zh-CN.md。"
     return Finding(WARN, "dead letters", f"{text}; ./qiaotou parked list", zh)

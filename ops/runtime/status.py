@@ -102,7 +102,7 @@ def check_alarms(port: int) -> tuple[bool, str]:
     except OSError, http.client.HTTPException, ValueError:
         return False, NO_ANSWER
     if have_queues_stopped(values):
-        return False, "its queues have stopped: restart it, see docs/runbook/broker-queues-stopped.md"
+        return False, "its queues have stopped: restart it, see docs/runbook/broker-alarm.md"
     ringing = [name for metric, name in BROKER_ALARMS.items() if values.get(metric)]
     return not ringing, f"takes no messages: {', '.join(ringing)}" if ringing else ""
 

@@ -85,7 +85,7 @@ tests:
             exp_annotations:
               summary: "The broker's queues have stopped / 消息总线的队列已停止"
               description: "The broker responds, but its quorum queues take and give nothing. It has to be restarted."
-              runbook_url: docs/runbook/broker-queues-stopped.md
+              runbook_url: docs/runbook/broker-alarm.md
 
   - name: A broker without memory, and one without disk
     interval: 15s
@@ -153,7 +153,7 @@ tests:
             exp_annotations:
               summary: "Nobody publishes the events of intake / 无中继进程"
               description: "No relay holds the database's lock: the relay is down, or a dead session holds the lock."
-              runbook_url: docs/runbook/relay-without-leader.md
+              runbook_url: docs/runbook/outbox-lag.md
 
   - name: A parked message is told of at once
     interval: 15s
@@ -225,7 +225,7 @@ tests:
             exp_annotations:
               summary: "1500 messages lie in intake.inbox.3 / 队列积压"
               description: "The service is down or slower than what comes in."
-              runbook_url: docs/runbook/queue-backlog.md
+              runbook_url: docs/runbook/requests-fail.md
 
   - name: A department that says too much, one that is away, and its dead letters
     interval: 1m
@@ -289,7 +289,7 @@ tests:
             exp_annotations:
               summary: "1 dead letters in department.CGJ.dead / 死信"
               description: "The department's software gave the same order back again and again. ./qiaotou parked list"
-              runbook_url: docs/runbook/dead-letters.md
+              runbook_url: docs/runbook/department-away.md
       - eval_time: 29m
         alertname: DeadLettersLie
         exp_alerts: []
@@ -300,7 +300,7 @@ tests:
             exp_annotations:
               summary: "1 dead letters have lain in department.CGJ.dead for half an hour / 死信未处置"
               description: "The department does not know of these orders: ./qiaotou parked list, then replay or skip"
-              runbook_url: docs/runbook/dead-letters.md
+              runbook_url: docs/runbook/department-away.md
 
   - name: Requests that fail
     interval: 1m

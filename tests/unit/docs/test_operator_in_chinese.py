@@ -18,7 +18,6 @@ TRANSLATED = (
     "operations",
     "upgrading",
     "department-access",
-    "parked-messages",
     "disk",
 )
 # Reference, and ways to run a cell that the Chinese pages do not teach.
