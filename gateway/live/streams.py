@@ -2,7 +2,7 @@
 
 The gateway passes connections on after authentication, so that its threads do not wait. A stream costs
 little, but a page answers each event with requests, and a break by reading everything again. So neither
-thousands of residents' pages nor hundreds of desks are ever made to do that together (ADR 0099).
+thousands of residents' pages nor hundreds of desks are ever made to do that together (ADR 0025).
 """
 
 import heapq

@@ -132,7 +132,7 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
     void_reason: str | None = None
     places: tuple[str, ...] = ()
     automatic: bool = False
-    follows_register: bool = True  # A vote keeps the rule that it began under (ADR 0103).
+    follows_register: bool = True  # A vote keeps the rule that it began under (ADR 0074).
     election_id: UUID | None = None
     presiding: tuple[Presiding, ...] = ()
     representatives: tuple[UUID, ...] = ()

@@ -7,7 +7,10 @@ import { centreName } from '../words/words'
 /** The district's name, emblem and phone numbers; null until loaded. */
 export const district = shallowRef<DistrictView | null>(null)
 
-/** Return whether screens offer to begin something in a part. For its lists, see `openParts.ts`. */
+/**
+ * Return whether screens offer to begin something in a part. For its lists, see `openParts.ts`.
+ * No service reads this switch: closed routes would break programs, and could strand a vote or a watch halfway.
+ */
 export const usesPart = (part: OptionalPart): boolean => !district.value?.unused_parts?.includes(part)
 
 let pendingRequest: Promise<DistrictView> | undefined

@@ -1,1 +1,1 @@
-"""Automatic dispatch 自动派单 (ADR 0055)."""
+"""Automatic dispatch 自动派单 (ADR 0054)."""

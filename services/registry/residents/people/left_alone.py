@@ -3,6 +3,9 @@
 This is worked out whenever the facts are read, so it ends by itself if a death is undone or somebody moves
 in. A stored "no" dates from before the departure, unless the residence's `not_alone_after` is the day of that
 departure.
+
+Somebody must have left the home. Counting every sole occupant would list whole buildings of which only the
+heads of household are registered.
 """
 
 from collections.abc import Collection
