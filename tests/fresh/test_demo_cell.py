@@ -59,6 +59,7 @@ def test_the_dispatcher_opens_on_new_reports_and_a_few_late_ones(demo):
     to_classify = [datetime.fromisoformat(each["since"]) for each in todos if each["kind"] == "triage"]
     assert sum(since > an_hour_ago for since in to_classify) >= 4
     assert 0 < sum(each["late"] for each in todos) < len(todos) / 3
+    assert [each["title"] for each in todos if each["kind"] == "triage" and each.get("category")] == []
     assert "help" not in {each["kind"] for each in todos}
 
 

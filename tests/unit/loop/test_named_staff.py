@@ -68,6 +68,16 @@ def test_an_account_with_an_odd_name_matches_nothing_else():
     assert not names_person("a 路灯 (", ("a", "(.*", "王", " "))
 
 
+def test_the_address_that_tells_an_elected_member_from_a_namesake_is_no_name():
+    staff = ("赵海涛（四矿小区11号楼）",)
+    assert not names_person("四矿小区3号楼的路灯坏了", staff)
+    assert names_person("赵海涛不管事", staff)
+
+
+def test_a_name_in_brackets_after_a_post_is_a_name():
+    assert names_person("王芳不管事", ("网格员（王芳）",))
+
+
 @pytest.mark.parametrize("channel", [Channel.APP, Channel.HOTLINE, Channel.COUNTER])
 @pytest.mark.parametrize("words", [{"text": BRIBE}, {"text": LAMP, "address": "小赵亲戚家的楼顶"}])
 def test_a_report_that_names_staff_waits_although_it_has_a_category(channel, words):

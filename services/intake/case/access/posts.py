@@ -17,6 +17,7 @@ _STREET = re.compile(_GROUPS["street"])
 # People put these inside a word, by accident or to get past a filter.
 _FILLERS = re.compile(r"(?<=[\u4e00-\u9fff])[\s*·._\-]+(?=[\u4e00-\u9fff])")
 _CHINESE = re.compile(r"[\u3400-\u9fff\U00020000-\U0003ffff]{2,}")
+_REMARK = re.compile(r"[(（].*[)）]")
 # Not 先生, 女士, 大爷 or 奶奶: those are the caller herself, or the neighbour who needs help.
 _TITLE = "[大小阿]?(?:[姐哥姨叔婶嫂]|师傅|老师|同志|主任|书记|某(?![些个一种]))"
 _ENDS_PLACE = "家?[庄村屯寨](?![里干])|家[沟湾营坡岗桥]|[路街巷](?![过上道])|小区"
@@ -45,9 +46,19 @@ def _occurs(pattern: re.Pattern[str], text: str) -> bool:
     return bool(pattern.search(plain) or (joined != plain and pattern.search(joined)))
 
 
+def _strip_remark(name: str) -> str:
+    """Return a name without its remark: `赵海涛（11号楼）` becomes `赵海涛`.
+
+    After a post, the brackets hold the name, so `网格员（王芳）` stays whole.
+    """
+    bare = _REMARK.sub("", name)
+    return name if not bare or names_post(bare) else bare
+
+
 @lru_cache(maxsize=MAX_CACHED_PLACES)
-def _compile_names(names: tuple[str, ...]) -> re.Pattern[str]:
+def _compile_names(accounts: tuple[str, ...]) -> re.Pattern[str]:
     """Return the pattern for the names of accounts, which may have a remark or blanks: `王 芳（代班）`."""
+    names = [_strip_remark(each) for each in accounts]
     chinese = {
         part for name in names for each in (fold_text, fold_name) for part in _CHINESE.findall(each(name))
     }
