@@ -51,7 +51,9 @@ def _table_rows() -> Iterator[str]:
 
 
 def _period_text(rule: Kept) -> str:
-    return "for good" if rule.period is None else f"{rule.period.days} days"
+    if rule.period is None:
+        return "for good"
+    return "1 day" if rule.period.days == 1 else f"{rule.period.days} days"
 
 
 if __name__ == "__main__":
