@@ -8,8 +8,8 @@ from services.intake import metrics
 from services.intake.case import timers
 from services.intake.case.handlers.loop import COMMANDS, EVENTS
 from services.intake.case.hooks import AFTER_SAVE
-from services.intake.case.queries import own_reports, todos, workload
-from services.intake.case.queries.cases import QUERIES, count_open_by_state
+from services.intake.case.queries import case_lists, own_reports, todos, workload
+from services.intake.case.queries.cases import QUERIES
 from services.intake.case.store import later_marks
 from services.intake.hooks import CASE_TEXTS
 
@@ -32,12 +32,12 @@ MATTERS = (
 
 def _show_open_cases(database: Database) -> None:
     """Refresh the gauge of open cases."""
-    OPEN_CASES.show(count_open_by_state(database))
+    OPEN_CASES.show(case_lists.count_open_by_state(database))
 
 
 CASES = Feature(
     commands=COMMANDS,
-    queries=(*QUERIES, *workload.QUERIES, *own_reports.QUERIES, *later_marks.QUERIES),
+    queries=(*QUERIES, *case_lists.QUERIES, *workload.QUERIES, *own_reports.QUERIES, *later_marks.QUERIES),
     events=EVENTS,
     timers=(
         WhenDue("archive_rested", timers.archive_all_due, wakes_at=NO_DEADLINE),

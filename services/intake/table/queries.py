@@ -37,7 +37,7 @@ from services.intake.case.model import tables as models
 from services.intake.case.model.case import Case, copy_fields
 from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_OPEN
 from services.intake.case.model.states import SIX_STEPS
-from services.intake.case.queries.cases import MAX_PAGE_SIZE
+from services.intake.case.queries.case_lists import MAX_PAGE_SIZE
 from services.intake.case.store import reads
 from services.intake.hotline.tickets import tickets
 from services.intake.reference.meanings import FIRST_MEANING

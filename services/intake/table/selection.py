@@ -18,8 +18,8 @@ from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.conditions import is_visible
 from services.intake.case.lists import conditions
 from services.intake.case.lists.category_groups import expand_group
-from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import parse_filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.lists.related import Scope
 from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_words, has_search_keys
 from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_DUE_BY_DEPARTMENT, IS_OPEN, NEXT_DUE_AT

@@ -30,11 +30,12 @@ from services.intake.case.lists import conditions
 from services.intake.case.lists import reads as list_reads
 from services.intake.case.lists.category_groups import expand_group
 from services.intake.case.lists.filters import Cursor, parse_filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.model import tables
 from services.intake.case.model.case import Case, CaseId
 from services.intake.case.model.expressions import DANGER_RANK
 from services.intake.case.model.states import State, Step
-from services.intake.case.queries.cases import MAX_PAGE_SIZE
+from services.intake.case.queries.case_lists import MAX_PAGE_SIZE
 from services.intake.case.queries.views import collect_summary_fields, list_transcripts
 from services.intake.case.steps.local_leads import choose_lead, find_street_office
 from services.intake.case.store import reads
@@ -160,7 +161,7 @@ def _read_page_ids(
         category=query.category,
         street=query.street,
     )
-    listing = conditions.Listing(
+    listing = Listing(
         visibility=get_visibility(principal),
         places=get_location_visibility(principal),
         filters=msgspec.structs.replace(parse_filters(principal, message), at_window=False),

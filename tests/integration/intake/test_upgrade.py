@@ -13,7 +13,7 @@ from contracts.intake.commands.hotline import AddHistory, RecordQuestion
 from contracts.intake.hotline_queries import FindHistory, FindQuestions
 from contracts.intake.queries import ListCases
 from contracts.intake.views.hotline import HistoricalCase
-from services.intake.case.queries.cases import list_cases
+from services.intake.case.queries.case_lists import list_cases
 from services.intake.hotline.history import search_history
 from services.intake.hotline.questions import find_questions
 from services.intake.search import terms

@@ -28,7 +28,7 @@ from ops.cell import Cell
 from ops.ports import LOOPBACK
 from ops.runtime.display import Display
 from ops.servers.servers import Servers
-from services.intake.case.queries.cases import list_cases
+from services.intake.case.queries.case_lists import list_cases
 from services.intake.case.store.repository import CaseStore
 from services.registry.demo import PASSWORD
 from services.registry.places import reference_data

@@ -4,7 +4,7 @@ import sqlalchemy as sa
 from msgspec.structs import replace
 from sqlalchemy import Connection
 
-from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.listing import Listing
 
 _MEMBERS = sa.text("SELECT code FROM categories WHERE groups ? :code ORDER BY code")
 

@@ -1,12 +1,10 @@
-"""The specification of a case list, and the SQL for its filters."""
+"""The SQL conditions for the filters and the cursor of a case list."""
 
 from collections.abc import Iterator
 from typing import Any
 from uuid import UUID
 
-import msgspec
 import sqlalchemy as sa
-from msgspec.structs import replace
 from sqlalchemy.dialects.postgresql import ARRAY
 
 from chassis.data.sql import (
@@ -26,10 +24,10 @@ from contracts.categories import Purpose
 from contracts.intake.views.cases import PageOrder
 from contracts.procedures import STAFF, CaseAudience, Procedure
 from contracts.vocabulary import Role
-from services.intake.case.access.authority import restrict_to_own_cases
 from services.intake.case.access.conditions import is_handled_by, is_in_audience, is_overseen_by, is_taken_by
 from services.intake.case.lifecycle import guards
 from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.model.expressions import (
     ACCUSED_ROLE,
     AWAITS_WINDOW,
@@ -43,10 +41,9 @@ from services.intake.case.model.expressions import (
     serves,
 )
 from services.intake.case.model.states import STILL_OPEN, UNRESOLVED, By, State
-from services.intake.case.model.tables import cases, waits, words
+from services.intake.case.model.tables import cases, waits
 from services.intake.reference.repository import places
-from services.intake.search.terms import SET_ASIDE, SearchTerms
-from services.visibility import Visibility
+from services.intake.search.terms import SET_ASIDE
 
 c = cases.c
 _NEVER = inline("infinity")
@@ -121,58 +118,6 @@ _NOTE, _LATER_NOTE = _NOTES.alias("note"), _NOTES.alias("later")
 # A list may join `case_wait` itself.
 _OWN_WAIT = waits.alias("due")
 _FILTERED_COLUMNS = ("state", "community", "grid", "category", "lead")
-
-
-class Listing(msgspec.Struct, frozen=True, kw_only=True):
-    """The specification of a case list: its visibility, filters and sort order.
-
-    `places` is a second visibility, which selects the cases whose address the caller may search.
-    """
-
-    visibility: Visibility
-    places: Visibility
-    filters: Filters
-    order: PageOrder
-
-    @property
-    def seen(self) -> Visibility:
-        """The visibility to apply; the `mine` filter narrows it to the caller's own cases."""
-        return restrict_to_own_cases(self.visibility) if self.filters.mine else self.visibility
-
-    @property
-    def narrow(self) -> bool:
-        """Whether the list covers only a grid or a reporter, so that even common words match few cases."""
-        seen = self.seen
-        wide = seen.district or seen.calls or seen.community is not None or seen.department is not None
-        return self.filters.grid is not None or not wide
-
-    @property
-    def short(self) -> bool:
-        """Whether the list has only open or recently closed cases, and so contains few old cases."""
-        state = self.filters.state
-        return self.filters.unfinished or state in STILL_OPEN or state is State.CLOSED
-
-    @property
-    def sought(self) -> SearchTerms:
-        """The search terms; use this only if the list is a search."""
-        assert self.filters.sought is not None, "only a search looks for words"
-        return self.filters.sought
-
-    @property
-    def shape(self) -> Listing:
-        """The list without its search words. It has the same SQL, which then needs the `params`."""
-        sought = self.filters.sought
-        return replace(self, filters=replace(self.filters, sought=sought and sought.shape))
-
-    @property
-    def params(self) -> dict[str, object]:
-        """The parameters that stand for the search words."""
-        return self.filters.sought.params if self.filters.sought else {}
-
-    def bind(self, name: str) -> Expression:
-        """Return one of the `params`. No condition may take the search words in any other way."""
-        value = self.params[name]
-        return sa.bindparam(name, value, type_=sa.Text if isinstance(value, str) else words.c["keys"].type)
 
 
 def passes_filters(listing: Listing) -> Condition:

@@ -8,8 +8,8 @@ import msgspec
 from chassis.principal import Principal
 from contracts.intake.views.cases import PageOrder
 from contracts.vocabulary import Role
-from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.model.states import State
 from services.visibility import Visibility, get_visibility
 

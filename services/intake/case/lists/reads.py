@@ -21,8 +21,8 @@ from chassis.data.sql import Expression, Query, equals_any, execute_unprepared
 from contracts.intake.views.cases import PageOrder
 from services.intake.case.access.conditions import is_visible, split_visible
 from services.intake.case.lists import conditions
-from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Cursor
+from services.intake.case.lists.listing import Listing
 from services.intake.case.lists.search_conditions import IS_INDEX_ROW, contains_words, has_search_keys
 from services.intake.case.model.expressions import IS_CURRENT_WAIT, IS_OPEN, NEXT_DUE_AT
 from services.intake.case.model.tables import cases, waits, words

@@ -15,7 +15,7 @@ from chassis.local_time import to_local_day
 from contracts.intake.views.cases import CaseSummary
 from services.intake.case.access.conditions import is_visible
 from services.intake.case.lists import conditions
-from services.intake.case.lists.conditions import Listing
+from services.intake.case.lists.listing import Listing
 from services.intake.case.lists.search_conditions import (
     IS_INDEX_ROW,
     KEYS,

@@ -8,8 +8,9 @@ import sqlalchemy as sa
 from chassis.data.sql import Condition, Expression, inline
 from chassis.masking import INDEXED_NUMBER
 from services.intake.case.access.conditions import is_supported_by, list_grants
-from services.intake.case.lists.conditions import Listing, collect_column_filters, contains
+from services.intake.case.lists.conditions import collect_column_filters, contains
 from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.model.tables import cases, words
 from services.intake.search.tags import build_tag
 from services.intake.search.terms import CALL, CONFIDENTIAL, SET_ASIDE, may_be_case_number

@@ -1,7 +1,7 @@
-"""Query handlers for cases, with their permission checks."""
+"""Query handlers for one case, with their permission checks."""
 
 import time
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
 import msgspec
@@ -11,10 +11,8 @@ from chassis.data.clock import cell_now
 from chassis.data.engine import Database
 from chassis.principal import Principal
 from chassis.processing.queries import answer
-from chassis.refusal import Forbidden, IllegalTransition, Invalid, NotFound
+from chassis.refusal import IllegalTransition, NotFound
 from contracts.intake.queries import (
-    FindCalls,
-    FindHandledCases,
     GetCallerWithQuestion,
     GetCase,
     GetCaseForDepartment,
@@ -23,23 +21,16 @@ from contracts.intake.queries import (
     GetReporterToCall,
     GetSeal,
     GetTimeline,
-    ListCases,
     ListEvidence,
-    ListExcerpts,
 )
 from contracts.intake.views.cases import (
-    CaseExcerpts,
-    CasePage,
-    CaseSummary,
     CaseView,
     EvidenceListing,
-    PageOrder,
     ReporterToCall,
     SealView,
 )
 from contracts.intake.views.cases import Timeline as TimelineView
 from contracts.vocabulary import Evidence, Role
-from services.intake.case.access.authority import get_location_visibility
 from services.intake.case.access.disclosure import (
     OF_OTHER_RESIDENTS,
     Access,
@@ -49,31 +40,20 @@ from services.intake.case.access.disclosure import (
     find_department_disclosure,
     find_disclosure,
     find_merged_disclosure,
-    hide_unreadable,
 )
-from services.intake.case.hooks import EXTEND_LIST, EXTEND_VIEW, LIST_ERASED_FILES
+from services.intake.case.hooks import EXTEND_VIEW, LIST_ERASED_FILES
 from services.intake.case.lifecycle.actions import list_actions
 from services.intake.case.lifecycle.guard_input import Related
 from services.intake.case.lifecycle.permissions import find_role
 from services.intake.case.lifecycle.table import CASE, RELEASERS
-from services.intake.case.lifecycle.time_limits import Wait
-from services.intake.case.lists import reads as list_reads
-from services.intake.case.lists.category_groups import expand_group
-from services.intake.case.lists.conditions import Listing
-from services.intake.case.lists.filters import CURSORS, Cursor, Filters, parse_filters
-from services.intake.case.lists.related import add_matches, build_scope, find_related_cases, read_meaning
 from services.intake.case.model.absence import get_reporter_to_contact
 from services.intake.case.model.case import Case
-from services.intake.case.model.proceeding import get_application, get_decision
-from services.intake.case.model.states import UNRESOLVED, Step
-from services.intake.case.queries.department_search import find_handled_cases
+from services.intake.case.model.states import Step
 from services.intake.case.queries.own_reports import find_joined_in_secret
 from services.intake.case.queries.views import (
-    build_excerpt,
     build_merged_report_view,
     build_timeline_view,
     build_view,
-    collect_summary_fields,
     list_visible_evidence,
     list_visible_evidence_with_stages,
 )
@@ -87,12 +67,9 @@ from services.intake.case.store import reads
 from services.intake.case.store.merged import count_members, list_latest_members
 from services.intake.case.store.reads import is_responsible_for, list_erased_documents
 from services.intake.reference.public_categories import load_public_meanings
-from services.visibility import get_visibility
 
 WAIT_S = 2.0
 _LOOK_AGAIN_S = 0.03
-MAX_PAGE_SIZE = 100
-MAX_CALLS = 50
 
 
 class VisibleCase(NamedTuple):
@@ -229,139 +206,6 @@ def get_seal(database: Database, principal: Principal, query: GetSeal) -> SealVi
     return msgspec.structs.replace(seal, erased=erased or msgspec.UNSET)
 
 
-def list_cases(database: Database, principal: Principal, query: ListCases) -> CasePage:
-    """Return a page of the cases visible to the caller, newest first by default.
-
-    Raises: Invalid for a bad filter, order or limit; MalformedCursor.
-    """
-    limit = query.limit
-    if not 1 <= limit <= MAX_PAGE_SIZE:
-        raise Invalid(f"from 1 to {MAX_PAGE_SIZE}", field="limit")
-    filters = parse_filters(principal, query, mine=query.mine)
-    cursor = CURSORS.decode(query.cursor)
-    return _read_page(
-        database, principal, filters, _choose_page_order(query.order, cursor), cursor=cursor, limit=limit
-    )
-
-
-def find_calls(database: Database, principal: Principal, query: FindCalls) -> CasePage:
-    """Search the cases of the hotline or of a clerk's community by number, text or caller, newest first.
-
-    Raises: Forbidden, Invalid.
-    """
-    if not principal.has(Role.HOTLINE, Role.CLERK):
-        raise Forbidden
-    by_words = ListCases(q=query.q, related=query.related, without_private=query.without_private)
-    searches = [parse_filters(principal, by_words)]
-    if query.callers:
-        # Who has made a confidential report is part of what it keeps secret.
-        searches.append(
-            Filters(callers=query.callers, confidential=False, without_private=query.without_private)
-        )
-    pages = (
-        _read_page(database, principal, each, PageOrder.NEWEST, cursor=None, limit=MAX_CALLS)
-        for each in searches
-    )
-    found = {each.case_id: each for page in pages for each in page.items}
-    exact = (each for each in found.values() if not each.related)
-    newest = sorted(exact, key=lambda each: each.reported_at, reverse=True)
-    related = (each for each in found.values() if each.related)
-    return CasePage(items=(*newest, *related)[:MAX_CALLS], next_cursor=None)
-
-
-def _read_page(
-    database: Database,
-    principal: Principal,
-    filters: Filters,
-    order: PageOrder,
-    *,
-    cursor: Cursor | None,
-    limit: int,
-) -> CasePage:
-    listing = Listing(
-        visibility=get_visibility(principal),
-        places=get_location_visibility(principal),
-        filters=filters,
-        order=order,
-    )
-    if filters.related:
-        with database.snapshot() as connection:
-            listing = expand_group(connection, listing)
-            return _read_page_with_related(connection, principal, listing, cursor=cursor, limit=limit)
-    with database.reading() as connection:
-        listing = expand_group(connection, listing)
-        ids = list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
-        cases, waits = reads.find_cases_and_waits(connection, ids)
-        summaries = [_summarise(cases[each], waits.get(each), principal) for each in ids]
-        for extend in EXTEND_LIST.collect():
-            summaries = extend(connection, summaries, cases, principal)
-    items, next_cursor = CURSORS.page(summaries, limit, lambda last: Cursor.of(last, listing.order))
-    return CasePage(items=items, next_cursor=next_cursor)
-
-
-def _read_page_with_related(
-    connection: Connection, principal: Principal, listing: Listing, *, cursor: Cursor | None, limit: int
-) -> CasePage:
-    """Return a page of a search in which related cases follow the exact matches."""
-    meaning = read_meaning(connection, listing)
-    listed = 0 if cursor is None else cursor.related or 0
-    ids = [] if listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
-    ranks: dict[UUID, int] = {}
-    if room := limit + 1 - len(ids):
-        related = find_related_cases(connection, listing, meaning, build_scope(listing))
-        ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
-        ids += related[listed : listed + room]
-    cases, waits = reads.find_cases_and_waits(connection, ids)
-    summaries = []
-    for case in map(cases.__getitem__, ids):
-        readable = hide_unreadable(
-            case, find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
-        ).report.text
-        summary = _summarise(case, waits.get(case.case_id), principal)
-        summaries.append(add_matches(summary, meaning, readable, related=case.case_id in ranks))
-    items, next_cursor = CURSORS.page(
-        summaries,
-        limit,
-        lambda last: Cursor.of(last, listing.order)._replace(related=ranks.get(last.case_id)),
-    )
-    return CasePage(items=items, next_cursor=next_cursor)
-
-
-def list_excerpts(database: Database, principal: Principal, query: ListExcerpts) -> CaseExcerpts:
-    """Return excerpts of the given cases that the caller may see. Raises: Invalid for too many ids."""
-    if len(query.case_ids) > MAX_PAGE_SIZE:
-        raise Invalid(f"at most {MAX_PAGE_SIZE} at a time", field="case_ids")
-    with database.reading() as connection:
-        cases = reads.find_cases(connection, query.case_ids).values()
-        supported = reads.filter_supported(connection, principal.account, query.case_ids)
-        due = reads.load_redirect_due_times(connection, cases)
-        follows_limits = principal.has(Role.DISPATCHER, Role.INSPECTOR, Role.HOTLINE)
-        limits = list_reads.load_due_times(connection, query.case_ids) if follows_limits else {}
-    seen = (
-        (case, find_any_disclosure(principal, case, supports=case.case_id in supported)) for case in cases
-    )
-    return CaseExcerpts(
-        items=tuple(
-            msgspec.structs.replace(
-                build_excerpt(case, disclosure),
-                redirect_by=due.get(case.case_id),
-                due_at=limits.get(case.case_id, msgspec.UNSET),
-                reported_at=case.report.reported_at,
-                mine=case.is_reported_by(principal.account),
-                applicant_id=_get_own_applicant(case, principal),
-            )
-            for case, disclosure in seen
-            if disclosure is not None
-        )
-    )
-
-
-def count_open_by_state(database: Database) -> list[tuple[str, str, int]]:
-    """Return how many cases are open, by state and community."""
-    with database.reading() as connection:
-        return reads.count_open_by_state(connection)
-
-
 def wait_for_version(database: Database, case_id: UUID, min_version: int | None) -> None:
     """Poll until a case reaches `min_version` or the timeout expires."""
     until = time.monotonic() + WAIT_S
@@ -391,28 +235,6 @@ def load_visible(
     if supports and find_any_disclosure(principal, case, supports=True):
         return VisibleCase(case, OF_OTHER_RESIDENTS)
     raise NotFound
-
-
-def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.UnsetType:
-    """Return whom a case is for, if it is an application that the caller has made."""
-    is_own = case.is_reported_by(principal.account) and get_application(case) is not None
-    return case.report.reporter_id if is_own and case.report.reporter_id else msgspec.UNSET
-
-
-def _summarise(case: Case, wait: Wait | None, principal: Principal) -> CaseSummary:
-    disclosure = find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
-    mine = case.is_reported_by(principal.account)
-    fields: dict[str, Any] = collect_summary_fields(hide_unreadable(case, disclosure), disclosure, wait) | {
-        "traits": case.classification.stated_traits or msgspec.UNSET,
-        "is_private": case.restriction.is_private,
-        "mine": mine,
-        "asks_you": mine and case.report.question_open and case.state in UNRESOLVED,
-    }
-    if mine and get_application(case) is not None:
-        decision = get_decision(case)
-        fields["applicant_id"] = _get_own_applicant(case, principal)
-        fields["finding"] = decision.finding if decision else msgspec.UNSET
-    return CaseSummary(**fields)
 
 
 def _load_for_evidence(database: Database, principal: Principal, case_id: UUID) -> VisibleCase:
@@ -456,27 +278,14 @@ def _build_case_view(connection: Connection, found: VisibleCase, principal: Prin
     return view
 
 
-def _choose_page_order(requested: PageOrder | None, cursor: Cursor | None) -> PageOrder:
-    """Return the sort order of a page, which must match the cursor's sort order. Raises: Invalid."""
-    if cursor is None:
-        return requested or PageOrder.NEWEST
-    if requested is not None and requested is not cursor.order:
-        raise Invalid("use the same order for every page of a list", field="order")
-    return cursor.order
-
-
 QUERIES = (
     answer(GetCase, get_case),
-    answer(ListCases, list_cases),
-    answer(FindCalls, find_calls),
-    answer(ListExcerpts, list_excerpts),
     answer(GetTimeline, get_timeline),
     answer(GetSeal, get_seal),
     answer(GetReporterToCall, get_reporter_to_call),
     answer(GetCallerWithQuestion, get_caller_to_ask),
     answer(GetReporterForDepartment, get_reporter_for_department),
     answer(GetCaseForDepartment, get_case_for_department),
-    answer(FindHandledCases, find_handled_cases),
     answer(GetEvidence, get_evidence),
     answer(ListEvidence, list_evidence),
 )

@@ -14,8 +14,8 @@ from contracts.intake.queries import FindHandledCases
 from contracts.intake.views.cases import HandledCases, PageOrder
 from services.intake.case.access.conditions import is_co_handled_by
 from services.intake.case.lists import reads
-from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.model.tables import cases
 from services.intake.search import terms
 from services.visibility import Visibility

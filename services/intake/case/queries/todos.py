@@ -12,9 +12,9 @@ from contracts.todos import TodoKind
 from contracts.vocabulary import Role
 from services.intake.case.access.conditions import is_visible
 from services.intake.case.lists import conditions
-from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.desks import COLLEAGUES, Desk, build_listing, list_desks, narrow_to_role
 from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.model.expressions import (
     IS_CONFIDENTIAL,
     IS_CURRENT_WAIT,

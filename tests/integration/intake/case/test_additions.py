@@ -14,7 +14,8 @@ from contracts.intake.events import CaseAmended, CasePlaceCorrected
 from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEvidence, ListNearbyCases
 from contracts.intake.views.cases import NearbyCase
 from contracts.vocabulary import Building, ChosenPlace, Evidence, MediaKind, Name, Point
-from services.intake.case.queries.cases import get_case, get_timeline, list_cases, list_evidence
+from services.intake.case.queries.case_lists import list_cases
+from services.intake.case.queries.cases import get_case, get_timeline, list_evidence
 from services.intake.figures.projection import project_all
 from services.intake.triage.nearby import list_nearby_cases
 from tests.integration.intake.district import (

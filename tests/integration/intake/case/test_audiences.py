@@ -11,7 +11,7 @@ from contracts.intake.commands import cases as asks
 from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.hotline_queries import FindProgress
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case.queries.cases import find_calls, list_cases
+from services.intake.case.queries.case_lists import find_calls, list_cases
 from services.intake.hotline.progress import find_progress
 from services.intake.publication.queries import list_published_cases
 from tests.integration.intake.case.test_merged_outcomes import finished, saying

@@ -29,14 +29,8 @@ from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import timers
 from services.intake.case.model.errors import PhoneWithheld
 from services.intake.case.model.states import STILL_OPEN, State
-from services.intake.case.queries.cases import (
-    get_caller_to_ask,
-    get_case,
-    get_evidence,
-    list_cases,
-    list_evidence,
-    list_excerpts,
-)
+from services.intake.case.queries.case_lists import list_cases, list_excerpts
+from services.intake.case.queries.cases import get_caller_to_ask, get_case, get_evidence, list_evidence
 from services.intake.incident.needs.queries import get_reporter_of_danger
 from tests.integration.intake.district import (
     CLERK,

@@ -10,7 +10,7 @@ from chassis.refusal import Forbidden, NotFound
 from contracts.intake.commands.danger import ConfirmDanger, DismissDanger, SaveDangerRules
 from contracts.intake.queries import GetDangerRules, ListCases, ListDangers, TryDangerRules
 from contracts.intake.views.danger import DangerRule
-from services.intake.case.queries.cases import list_cases
+from services.intake.case.queries.case_lists import list_cases
 from services.intake.danger.handlers import list_dangers
 from services.intake.danger.rule_handlers import get_rules, try_rules
 from services.intake.danger.timers import confirm_all_overdue

@@ -13,7 +13,7 @@ from contracts.intake.commands.corrections import AddText
 from contracts.intake.commands.danger import StateDanger
 from contracts.intake.queries import ListCases, ListDangers, ListTriage
 from contracts.intake.views.cases import PageOrder
-from services.intake.case.queries.cases import list_cases
+from services.intake.case.queries.case_lists import list_cases
 from services.intake.case.store.reads import find_cases
 from services.intake.danger.handlers import list_dangers
 from services.intake.triage.automatic.rules import needs_dispatcher

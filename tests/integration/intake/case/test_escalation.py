@@ -8,7 +8,7 @@ from contracts.intake.commands.danger import DismissDanger, SaveDutyList, StateD
 from contracts.intake.queries import GetDutyList, GetOverview, ListCases, ListDangers
 from contracts.intake.views.danger import DutyLevel
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.queries.cases import list_cases
+from services.intake.case.queries.case_lists import list_cases
 from services.intake.danger.duty_list import get_list
 from services.intake.danger.handlers import list_dangers
 from services.intake.danger.timers import alert_for_all_unheard, escalate_all

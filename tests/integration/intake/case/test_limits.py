@@ -12,7 +12,8 @@ from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import CaseReceipt
 from services.intake.case import timers
 from services.intake.case.lifecycle.time_limits import Wait
-from services.intake.case.queries.cases import get_case, get_timeline, list_cases
+from services.intake.case.queries.case_lists import list_cases
+from services.intake.case.queries.cases import get_case, get_timeline
 from services.intake.case.store import repository
 from tests.integration.intake.district import (
     CLERK,

@@ -11,7 +11,7 @@ from contracts.intake.commands.outcomes import AnswerOutcome, ShareResult
 from contracts.intake.outcome_queries import GetOutcome, ListCallBacks
 from contracts.intake.queries import ListCases
 from contracts.intake.views.cases import CaseReceipt, Channel
-from services.intake.case.queries.cases import list_cases
+from services.intake.case.queries.case_lists import list_cases
 from services.intake.incident.answers import queries
 from services.intake.incident.answers.handlers import ask_all_reporters
 from tests.integration.intake.case.test_corrections import take, view

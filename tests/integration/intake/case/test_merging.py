@@ -11,15 +11,8 @@ from chassis.refusal import NotFound
 from contracts.dispatch.events import WorkOrderRecalled
 from contracts.intake.queries import GetCase, GetEvidence, GetTimeline, ListCases, ListEvidence, ListExcerpts
 from contracts.intake.views.cases import CaseReceipt
-from services.intake.case.queries.cases import (
-    count_open_by_state,
-    get_case,
-    get_evidence,
-    get_timeline,
-    list_cases,
-    list_evidence,
-    list_excerpts,
-)
+from services.intake.case.queries.case_lists import count_open_by_state, list_cases, list_excerpts
+from services.intake.case.queries.cases import get_case, get_evidence, get_timeline, list_evidence
 from services.intake.case.steps import merging
 from tests.integration.intake.district import (
     CLERK,

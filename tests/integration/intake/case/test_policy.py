@@ -24,8 +24,8 @@ from services.intake.case.access.disclosure import (
     find_disclosure,
     hide_unreadable,
 )
-from services.intake.case.lists.conditions import Listing
 from services.intake.case.lists.filters import Filters
+from services.intake.case.lists.listing import Listing
 from services.intake.case.lists.reads import filter_cases
 from services.intake.case.model.danger import Alarm, Danger
 from services.intake.case.model.privacy import Inheritance, Privacy

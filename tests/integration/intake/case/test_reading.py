@@ -25,6 +25,7 @@ from contracts.intake.queries import (
 from contracts.intake.views.cases import CaseReceipt, PageOrder, ReporterToCall
 from services.intake.case.queries import cases as queries
 from services.intake.case.queries import own_reports
+from services.intake.case.queries.case_lists import list_cases, list_excerpts
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,
@@ -165,11 +166,11 @@ def test_a_list_is_read_page_by_page_in_its_order_and_nothing_comes_twice(
     intake.ask(*((a_report(), RESIDENT) for _ in range(4)))
     intake.ask(*((a_report(), RESIDENT) for _ in range(3)))
     oldest = [row[0] for row in intake.rows("SELECT case_id FROM cases ORDER BY reported_at, case_id")]
-    page = queries.list_cases(intake.database, DISPATCHER, ListCases(order=order, limit=3))
+    page = list_cases(intake.database, DISPATCHER, ListCases(order=order, limit=3))
     read: list[UUID] = []
     for _ in range(2):
         read += [item.case_id for item in page.items]
-        page = queries.list_cases(intake.database, DISPATCHER, ListCases(cursor=page.next_cursor, limit=3))
+        page = list_cases(intake.database, DISPATCHER, ListCases(cursor=page.next_cursor, limit=3))
     read += [item.case_id for item in page.items]
     assert read == (oldest if order in (PageOrder.OLDEST, PageOrder.DUE) else oldest[::-1])
     assert page.next_cursor is None
@@ -186,7 +187,7 @@ def test_what_is_due_first_comes_first_whatever_its_age_and_a_danger_before_it(i
     found, cursor = [], None
     for _ in range(3):
         query = ListCases(order=None if cursor else PageOrder.DUE, cursor=cursor, limit=1)
-        page = queries.list_cases(intake.database, DISPATCHER, query)
+        page = list_cases(intake.database, DISPATCHER, query)
         found += [(each.case_id, each.due_at) for each in page.items]
         cursor = page.next_cursor
     assert [case_id for case_id, _ in found] == [danger.case_id, calm.case_id, asked.case_id]
@@ -196,12 +197,10 @@ def test_what_is_due_first_comes_first_whatever_its_age_and_a_danger_before_it(i
 
 def test_a_list_does_not_turn_round_in_the_middle(intake: Intake) -> None:
     intake.ask(*((a_report(), RESIDENT) for _ in range(2)))
-    page = queries.list_cases(intake.database, DISPATCHER, ListCases(order=PageOrder.OLDEST, limit=1))
+    page = list_cases(intake.database, DISPATCHER, ListCases(order=PageOrder.OLDEST, limit=1))
     with pytest.raises(Invalid):
-        queries.list_cases(
-            intake.database, DISPATCHER, ListCases(order=PageOrder.NEWEST, cursor=page.next_cursor)
-        )
-    again = queries.list_cases(
+        list_cases(intake.database, DISPATCHER, ListCases(order=PageOrder.NEWEST, cursor=page.next_cursor))
+    again = list_cases(
         intake.database, DISPATCHER, ListCases(order=PageOrder.OLDEST, cursor=page.next_cursor, limit=1)
     )
     assert again.items != page.items
@@ -213,10 +212,7 @@ def test_a_list_shows_what_the_caller_may_see_and_asks_for(intake: Intake) -> No
     waiting = reported(intake, NEIGHBOUR, grid="c01-g02", category=None)
 
     def listed(principal: Principal, **filters: Any) -> set[UUID]:
-        return {
-            item.case_id
-            for item in queries.list_cases(intake.database, principal, ListCases(**filters)).items
-        }
+        return {item.case_id for item in list_cases(intake.database, principal, ListCases(**filters)).items}
 
     ids = {case.case_id for case in (mine, other, waiting)}
     assert listed(DISPATCHER) == ids
@@ -244,7 +240,7 @@ def test_a_list_has_the_cases_of_a_month_by_local_days(intake: Intake, q: str | 
     first_of_april = reported(intake, occurred_at=seen)
 
     def listed(**period: date) -> set[UUID]:
-        page = queries.list_cases(intake.database, DISPATCHER, ListCases(q=q, **period))
+        page = list_cases(intake.database, DISPATCHER, ListCases(q=q, **period))
         return {item.case_id for item in page.items}
 
     assert listed(since=date(2026, 3, 1), until=date(2026, 4, 1)) == {last_of_march.case_id}
@@ -255,21 +251,21 @@ def test_a_list_says_what_its_cases_are_about_as_far_as_the_caller_may_know(inta
     case = reported(intake)
 
     def listed(principal: Principal) -> tuple[str, str | None, bool, UUID | None]:
-        (item,) = queries.list_cases(intake.database, principal, ListCases()).items
+        (item,) = list_cases(intake.database, principal, ListCases()).items
         return item.excerpt, item.address, item.mine, item.picture
 
     assert listed(RESIDENT) == (TEXT, "桥头街 8 号", True, PHOTO.media_id)
     assert listed(OFFICER) == (TEXT, "桥头街 8 号", False, PHOTO.media_id)
     assert listed(ARCHIVIST) == (TEXT, None, False, PHOTO.media_id)
     query = ListExcerpts(case_ids=(case.case_id, uuid4()))
-    (excerpt,) = queries.list_excerpts(intake.database, OFFICER, query).items
+    (excerpt,) = list_excerpts(intake.database, OFFICER, query).items
     assert (excerpt.case_id, excerpt.excerpt, excerpt.address) == (case.case_id, TEXT, "桥头街 8 号")
-    (own,) = queries.list_excerpts(intake.database, RESIDENT, query).items
+    (own,) = list_excerpts(intake.database, RESIDENT, query).items
     assert (own.mine, excerpt.mine) == (True, False)
     for principal in (NEIGHBOUR, FOREIGN_OFFICER):
-        assert queries.list_excerpts(intake.database, principal, query).items == ()
+        assert list_excerpts(intake.database, principal, query).items == ()
     with pytest.raises(Invalid):
-        queries.list_excerpts(intake.database, OFFICER, ListExcerpts(case_ids=(case.case_id,) * 101))
+        list_excerpts(intake.database, OFFICER, ListExcerpts(case_ids=(case.case_id,) * 101))
 
 
 def test_an_unconfirmed_number_gets_no_excerpt_of_an_earlier_confidential_report(intake: Intake) -> None:
@@ -277,8 +273,8 @@ def test_an_unconfirmed_number_gets_no_excerpt_of_an_earlier_confidential_report
     since = datetime(2099, 1, 1, tzinfo=SHANGHAI).isoformat()
     unconfirmed = msgspec.structs.replace(RESIDENT, scope={**RESIDENT.scope, UNCONFIRMED: since})
     query = ListExcerpts(case_ids=(case.case_id,))
-    assert queries.list_excerpts(intake.database, RESIDENT, query).items[0].excerpt == TEXT
-    assert queries.list_excerpts(intake.database, unconfirmed, query).items == ()
+    assert list_excerpts(intake.database, RESIDENT, query).items[0].excerpt == TEXT
+    assert list_excerpts(intake.database, unconfirmed, query).items == ()
 
 
 @pytest.mark.parametrize(
@@ -295,12 +291,12 @@ def test_an_unconfirmed_number_gets_no_excerpt_of_an_earlier_confidential_report
 )
 def test_a_filter_that_makes_no_sense_is_refused(intake: Intake, filters: dict[str, Any]) -> None:
     with pytest.raises(Invalid):
-        queries.list_cases(intake.database, DISPATCHER, ListCases(**filters))
+        list_cases(intake.database, DISPATCHER, ListCases(**filters))
 
 
 def test_a_malformed_cursor_is_refused(intake: Intake) -> None:
     with pytest.raises(MalformedCursor):
-        queries.list_cases(intake.database, DISPATCHER, ListCases(cursor="bm90IG91cnM"))
+        list_cases(intake.database, DISPATCHER, ListCases(cursor="bm90IG91cnM"))
 
 
 def test_somebody_is_told_of_all_their_reports_and_of_those_that_they_joined(

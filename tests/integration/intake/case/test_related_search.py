@@ -7,7 +7,7 @@ from chassis.principal import Principal
 from contracts.intake.queries import FindCalls, ListCases
 from contracts.intake.table import GetTablePage
 from services.intake.case.lists import related
-from services.intake.case.queries.cases import find_calls, list_cases
+from services.intake.case.queries.case_lists import find_calls, list_cases
 from services.intake.table.queries import get_table_page
 from tests.integration.intake.case.test_search import HOTLINE, INSPECTOR, found
 from tests.integration.intake.district import (

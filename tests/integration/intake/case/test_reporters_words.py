@@ -17,15 +17,14 @@ from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.registry.events import CategoryDefined
 from contracts.vocabulary import Kind, Point, Urgency
 from services.intake.case.access.disclosure import NOT_REDACTED_YET
+from services.intake.case.queries.case_lists import list_cases, list_excerpts
 from services.intake.case.queries.cases import (
     get_case,
     get_case_for_department,
     get_evidence,
     get_reporter_to_call,
     get_timeline,
-    list_cases,
     list_evidence,
-    list_excerpts,
 )
 from services.intake.case.queries.department_search import find_handled_cases
 from services.intake.case.queries.own_reports import list_own_reports

@@ -19,7 +19,8 @@ from services.intake.case.access.disclosure import may_read
 from services.intake.case.model.case import Case, CaseId, build_case, copy_fields
 from services.intake.case.model.danger import Danger
 from services.intake.case.model.states import SIX_STEPS, By, State
-from services.intake.case.queries.cases import find_calls, get_case, list_cases
+from services.intake.case.queries.case_lists import find_calls, list_cases
+from services.intake.case.queries.cases import get_case
 from services.intake.case.store.repository import CaseStore
 from services.intake.search import terms
 from services.visibility import get_visibility

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 from contracts.intake import queries as q
 from contracts.intake.table import GetTablePage
 from contracts.vocabulary import Kind, Urgency
-from services.intake.case.queries.cases import find_calls, list_cases
+from services.intake.case.queries.case_lists import find_calls, list_cases
 from services.intake.table.queries import get_table_page
 from tests.integration.intake.district import CLERK, DISPATCHER, RESIDENT, categories, reported, somebody
 from tests.support.categories import VIOLENCE, WRONGDOING

@@ -17,7 +17,7 @@ from contracts.intake.queries import CountOpenCases, CountReferences
 from contracts.registry.events import PlaceDefined, Tier
 from services.intake.case.model.tables import XID8
 from services.intake.case.model.tables import metadata as case_tables
-from services.intake.case.queries.cases import count_open_by_state
+from services.intake.case.queries.case_lists import count_open_by_state
 from services.intake.reference.queries import count_open_cases, count_references
 from services.intake.reference.repository import metadata as reference_tables
 from tests.integration.intake.district import (

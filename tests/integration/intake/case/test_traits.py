@@ -20,7 +20,8 @@ from contracts.intake.commands.corrections import AddText, CorrectCategory
 from contracts.intake.queries import GetCase, ListCases, ListPublishedCases
 from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.procedures import Procedure
-from services.intake.case.queries.cases import get_case, list_cases
+from services.intake.case.queries.case_lists import list_cases
+from services.intake.case.queries.cases import get_case
 from services.intake.publication.queries import list_published_cases
 from tests.integration.intake.district import (
     DISPATCHER,

@@ -14,7 +14,8 @@ from contracts.intake.queries import GetCase, GetTimeline, ListCases
 from contracts.intake.views.cases import CaseReceipt, CaseView
 from contracts.vocabulary import Evidence, MediaKind
 from services.intake.case import timers
-from services.intake.case.queries.cases import count_open_by_state, get_case, get_timeline, list_cases
+from services.intake.case.queries.case_lists import count_open_by_state, list_cases
+from services.intake.case.queries.cases import get_case, get_timeline
 from tests.integration.intake.district import (
     ARCHIVIST,
     CLERK,

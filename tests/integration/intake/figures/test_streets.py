@@ -7,7 +7,7 @@ from chassis.refusal import Invalid
 from contracts.intake.queries import ListCases
 from contracts.intake.table import ListExportedCases
 from contracts.registry.events import Tier
-from services.intake.case.queries.cases import list_cases
+from services.intake.case.queries.case_lists import list_cases
 from services.intake.table.queries import list_exported_cases
 from tests.integration.intake.district import DISPATCHER, places, reported
 from tests.integration.intake.figures.test_figures import PERIOD, found

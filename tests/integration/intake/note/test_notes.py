@@ -15,7 +15,8 @@ from contracts.intake.queries import GetCase, GetTimeline, ListCases, ListEarlie
 from contracts.intake.views.cases import PageOrder
 from contracts.intake.views.notes import NoteReceipt
 from contracts.todo_queries import ListIntakeTodos
-from services.intake.case.queries.cases import get_case, get_timeline, list_cases
+from services.intake.case.queries.case_lists import list_cases
+from services.intake.case.queries.cases import get_case, get_timeline
 from services.intake.note.queries import list_case_notes, list_earlier_cases
 from services.intake.reply.replies import list_replies
 from tests.integration.intake.district import (

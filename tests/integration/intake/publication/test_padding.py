@@ -15,7 +15,8 @@ from contracts.intake.commands.corrections import CorrectRating, RuleOnResultTim
 from contracts.intake.queries import GetCase, ListCases
 from contracts.intake.views.cases import CaseReceipt
 from contracts.vocabulary import Evidence, MediaKind
-from services.intake.case.queries.cases import get_case, list_cases
+from services.intake.case.queries.case_lists import list_cases
+from services.intake.case.queries.cases import get_case
 from services.intake.recurring.repository import load_reports
 from tests.integration.intake.district import (
     ARCHIVIST,

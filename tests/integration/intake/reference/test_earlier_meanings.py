@@ -6,7 +6,8 @@ import pytest
 
 from contracts.intake.queries import GetCase, ListCases, ListNearbyCases
 from contracts.intake.table import ListExportedCases
-from services.intake.case.queries.cases import get_case, list_cases
+from services.intake.case.queries.case_lists import list_cases
+from services.intake.case.queries.cases import get_case
 from services.intake.table.queries import list_exported_cases
 from services.intake.triage.nearby import list_nearby_cases
 from tests.integration.intake.case.test_resolutions import a_certification
