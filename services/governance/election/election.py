@@ -15,7 +15,8 @@ from contracts.governance.views.committee_elections import NamedElector, Vacancy
 from contracts.registry.views.electors import Housemates, PublishedPerson
 from contracts.vocabulary import Role
 from services.governance.assembly.assembly import Assembly
-from services.governance.vote.vote import MIN_TEXT_LENGTH, Presiding, is_presiding
+from services.governance.vote.access import is_presiding
+from services.governance.vote.vote import MIN_TEXT_LENGTH, Presiding
 from services.wording import fit_text
 
 MIN_MEMBERS, MAX_REASON_LENGTH = 3, 500

@@ -18,6 +18,7 @@ from contracts.governance.commands.elections import GiveMandate, RevokeMandate
 from contracts.governance.views.rules import DecisionRule, Electorate
 from services.governance.authority import require_account
 from services.governance.election.naming import MAX_NAME_LENGTH
+from services.governance.vote.access import authorize_in_vote
 from services.governance.vote.casting import Mandate
 from services.governance.vote.errors import (
     InvalidHolder,
@@ -27,14 +28,8 @@ from services.governance.vote.errors import (
     TooManyMandates,
 )
 from services.governance.vote.lifecycle import By, State, Step
-from services.governance.vote.vote import (
-    MIN_TEXT_LENGTH,
-    StepOutcome,
-    Vote,
-    apply_row,
-    authorize_in_vote,
-    check_step,
-)
+from services.governance.vote.stepping import StepOutcome, apply_row, check_step
+from services.governance.vote.vote import MIN_TEXT_LENGTH, Vote
 from services.wording import fit_text
 
 _SHA256 = re.compile(r"[0-9a-f]{64}")

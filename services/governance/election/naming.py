@@ -15,7 +15,8 @@ from services.governance.election.candidates import build_run_off_slate, build_s
 from services.governance.vote.drafting import find_required_run_off
 from services.governance.vote.errors import HoldsMandate, NamedAlready, NoRunOff
 from services.governance.vote.lifecycle import State, Step
-from services.governance.vote.vote import MIN_TEXT_LENGTH, StepOutcome, Vote, apply_row, check_step
+from services.governance.vote.stepping import StepOutcome, apply_row, check_step
+from services.governance.vote.vote import MIN_TEXT_LENGTH, Vote
 from services.wording import fit_text
 
 MAX_NAME_LENGTH = 60

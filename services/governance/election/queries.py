@@ -19,10 +19,11 @@ from services.governance.authority import require_account
 from services.governance.election import repository, rounds, vacancies
 from services.governance.election.election import Election
 from services.governance.reference.departures import find_departures
+from services.governance.vote.access import is_presiding
 from services.governance.vote.counting import plan_run_off_ballot
 from services.governance.vote.departed import find_gone, list_departed
 from services.governance.vote.repository import Votes
-from services.governance.vote.vote import Vote, is_presiding
+from services.governance.vote.vote import Vote
 
 
 def list_elections(database: Database, query: queries.ListElections) -> views.Elections:

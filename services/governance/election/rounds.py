@@ -33,16 +33,8 @@ from services.governance.vote.errors import (
     TooManySeats,
 )
 from services.governance.vote.lifecycle import FINAL, By, State, Step, transition
-from services.governance.vote.vote import (
-    MAX_TITLE_LENGTH,
-    MIN_TEXT_LENGTH,
-    Nominee,
-    StepOutcome,
-    Vote,
-    apply_row,
-    build_guard_input,
-    check_step,
-)
+from services.governance.vote.stepping import StepOutcome, apply_row, build_guard_input, check_step
+from services.governance.vote.vote import MAX_TITLE_LENGTH, MIN_TEXT_LENGTH, Nominee, Vote
 from services.wording import fit_text
 
 # Article 8.

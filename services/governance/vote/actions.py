@@ -17,11 +17,13 @@ from services.governance.offers import build_action
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import list_rules_in_force
 from services.governance.topic.wording import SubjectMatch
+from services.governance.vote.access import authorize_in_vote, is_leader
 from services.governance.vote.errors import BoxesMissing, SlipsMissing, TooFewElectors
 from services.governance.vote.guards import GuardInput
 from services.governance.vote.lifecycle import VOTE, By, State, Step
 from services.governance.vote.results import ObjectionCounts, was_roll_objection_upheld_late
-from services.governance.vote.vote import Vote, authorize_in_vote, build_guard_input, is_leader
+from services.governance.vote.stepping import build_guard_input
+from services.governance.vote.vote import Vote
 
 # The usual next step in each state. In other states, a vote waits for a time or for registry.
 NEXT_STEP = {

@@ -3,8 +3,9 @@
 from chassis.principal import Principal
 from chassis.refusal import Forbidden
 from contracts.vocabulary import Role
+from services.governance.vote.access import is_leader
 from services.governance.vote.lifecycle import State
-from services.governance.vote.vote import Vote, is_leader
+from services.governance.vote.vote import Vote
 
 COUNTING = frozenset({State.CLOSED, State.COUNTING})
 RECOUNTABLE = frozenset({State.COUNTING, State.PRELIMINARY, State.PUBLISHED})

@@ -16,12 +16,13 @@ from services.governance.vote import (
     result_handlers,
     results,
 )
+from services.governance.vote.access import is_leader
 from services.governance.vote.box_repository import Pollings
 from services.governance.vote.boxes import Entry, Polling
 from services.governance.vote.lifecycle import By, State
 from services.governance.vote.persistence import load, load_for_command, save, save_without_step
 from services.governance.vote.repository import Votes
-from services.governance.vote.vote import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, Nominee, Vote, is_leader
+from services.governance.vote.vote import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, Nominee, Vote
 from services.wording import fit_text
 
 

@@ -17,20 +17,13 @@ from contracts.governance.views.votes import Totals
 from contracts.vocabulary import RollKind
 from services.governance.roll.roll import Roll
 from services.governance.rule.deciding import decide, decide_quorum
+from services.governance.vote.access import authorize_in_vote
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.box_sheets import add_sheets, add_write_ins
 from services.governance.vote.lifecycle import By, State, Step, transition
+from services.governance.vote.stepping import StepOutcome, apply_row, build_guard_input, check_step
 from services.governance.vote.tally import Tally, Total, tally
-from services.governance.vote.vote import (
-    YES,
-    Nominee,
-    StepOutcome,
-    Vote,
-    apply_row,
-    authorize_in_vote,
-    build_guard_input,
-    check_step,
-)
+from services.governance.vote.vote import YES, Nominee, Vote
 
 
 def elect(rule: DecisionRule, counts: Counts, votes: Mapping[str, Total], *, seats: int) -> Elected:

@@ -16,10 +16,12 @@ from services.governance.errors import UnsuitableRule
 from services.governance.topic import wording
 from services.governance.topic.subjects import get_subject
 from services.governance.topic.topic import Topic
+from services.governance.vote.access import authorize_in_community, authorize_in_vote
 from services.governance.vote.guards import MAJOR_RULES, GuardInput
 from services.governance.vote.lifecycle import By, Row, State, Step, transition
 from services.governance.vote.recalled import is_district
 from services.governance.vote.recalls import validate_recall
+from services.governance.vote.stepping import StepOutcome, apply_row, check_step
 from services.governance.vote.vote import (
     ABSTAIN,
     MAX_TEXT_LENGTH,
@@ -27,12 +29,7 @@ from services.governance.vote.vote import (
     MIN_TEXT_LENGTH,
     NO,
     YES,
-    StepOutcome,
     Vote,
-    apply_row,
-    authorize_in_community,
-    authorize_in_vote,
-    check_step,
 )
 from services.wording import fit_text
 

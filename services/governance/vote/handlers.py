@@ -27,8 +27,7 @@ from services.governance.roll.roll import add_chunk, build_request, find_mismatc
 from services.governance.rule.rules import get_rule, list_rules_in_force
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic, require_decidable, require_in_community
-from services.governance.vote import drafting, reads, recalls, results
-from services.governance.vote import vote as vote_steps
+from services.governance.vote import drafting, preparation, reads, recalls, results
 from services.governance.vote.box_repository import Pollings, outdate_lists
 from services.governance.vote.errors import ObjectionExists, UnknownObjection, VoteExists
 from services.governance.vote.lifecycle import By, State, Step, transition
@@ -48,7 +47,8 @@ from services.governance.vote.repository import (
     Votes,
     snapshot_notice,
 )
-from services.governance.vote.vote import StepOutcome, Vote, apply_row, build_guard_input
+from services.governance.vote.stepping import StepOutcome, apply_row, build_guard_input
+from services.governance.vote.vote import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, Vote
 from services.refusals import UnknownPlace
 from services.wording import fit_text
 
@@ -116,7 +116,7 @@ def _unfreeze_roll(vote: Vote, uow: UnitOfWork) -> None:
 def record_study(command: commands.RecordStudy, uow: UnitOfWork) -> VoteReceipt:
     """党组织研究: record the Party organisation's study."""
     vote = load_for_command(command, uow)
-    return save(vote_steps.record_study(vote, command, uow.principal, now=uow.now), uow)
+    return save(preparation.record_study(vote, command, uow.principal, now=uow.now), uow)
 
 
 def bind_rule(command: commands.BindRule, uow: UnitOfWork) -> VoteReceipt:
@@ -125,7 +125,7 @@ def bind_rule(command: commands.BindRule, uow: UnitOfWork) -> VoteReceipt:
     topic = _find_topic(vote, uow)
     if topic is not None:
         require_decidable(topic, topic.community)
-    step = vote_steps.bind_rule(
+    step = preparation.bind_rule(
         vote,
         rule,
         uow.principal,
@@ -144,7 +144,7 @@ def _find_topic(vote: Vote, uow: UnitOfWork) -> Topic | None:
 def request_roll(command: commands.RequestRoll, uow: UnitOfWork) -> VoteReceipt:
     """编制名册: request the roll from registry. Raises: UnknownPlace if the place was dissolved."""
     vote = load_for_command(command, uow)
-    step, roll = vote_steps.request_roll(vote, find_roll(vote, uow), command, uow.principal, now=uow.now)
+    step, roll = preparation.request_roll(vote, find_roll(vote, uow), command, uow.principal, now=uow.now)
     grid = uow.store(Grids).get(vote.place)
     if has_ended(vote.place, uow) if grid is None else not grid.exists(uow.now):
         raise UnknownPlace(place=vote.place)
@@ -188,7 +188,7 @@ def freeze_roll(command: commands.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
     vote = load_for_command(command, uow)
     roll = find_roll(vote, uow)
     whole = None if roll is None else find_mismatch(roll, uow.store(Entries).list_all(roll.id))
-    step, frozen = vote_steps.freeze_roll(
+    step, frozen = preparation.freeze_roll(
         vote,
         roll,
         uow.principal,
@@ -205,7 +205,7 @@ def give_notice(command: commands.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
     vote = load_for_command(command, uow)
     roll, with_boxes = find_roll(vote, uow), uow.store(Pollings).find_current(vote) is not None
     return save(
-        vote_steps.give_notice(vote, roll, command, uow.principal, with_boxes=with_boxes, now=uow.now), uow
+        preparation.give_notice(vote, roll, command, uow.principal, with_boxes=with_boxes, now=uow.now), uow
     )
 
 
@@ -213,7 +213,7 @@ def correct_notice(command: commands.CorrectNotice, uow: UnitOfWork) -> VoteRece
     """更正公告: correct the notice; the earlier version stays on record, with the reason."""
     vote = load_for_command(command, uow)
     topic = _find_topic(vote, uow)
-    step = vote_steps.correct_notice(
+    step = preparation.correct_notice(
         vote,
         find_roll(vote, uow),
         command,
@@ -227,7 +227,7 @@ def correct_notice(command: commands.CorrectNotice, uow: UnitOfWork) -> VoteRece
         notice=snapshot_notice(vote),
         decided_at=uow.now,
         decided_by=vote.led_by,
-        reason=fit_text(command.reason, "reason", vote_steps.MIN_TEXT_LENGTH, vote_steps.MAX_TEXT_LENGTH),
+        reason=fit_text(command.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
     )
     uow.store(Corrections).append(correction)
     outdate_lists(vote, uow)

@@ -25,8 +25,9 @@ from services.governance.vote.online_minimum import end_online_voting
 from services.governance.vote.paper_repository import sum_unentered_papers
 from services.governance.vote.reads import count_participations
 from services.governance.vote.repository import Timeline, TimelineEntry, Votes
+from services.governance.vote.stepping import StepOutcome, is_extension_undecided, take_timed_step
 from services.governance.vote.tally import Total
-from services.governance.vote.vote import StepOutcome, Vote, is_extension_undecided, take_timed_step
+from services.governance.vote.vote import Vote
 
 
 def load(vote_id: UUID, uow: UnitOfWork) -> Vote:

@@ -1,45 +1,28 @@
 """The steps that prepare a vote: its study, rule, roll and notice. Pure."""
 
-from collections.abc import Iterable
-from datetime import date, datetime
-from typing import Any, NamedTuple
-from uuid import UUID, uuid5
+from datetime import datetime
+from typing import Any
+from uuid import uuid5
 
 import msgspec
 
-from chassis.lifecycle import Trigger
-from chassis.local_time import to_local_day
 from chassis.principal import Principal
-from chassis.refusal import Forbidden, Invalid
+from chassis.refusal import Invalid
 from contracts.governance.commands import votes as commands
-from contracts.governance.commands.elections import Candidate
-from contracts.governance.views.elections import (
-    ELECTING,
-    Elected,
-    NominatedBy,
-    Office,
-    PostResult,
-    PostSeats,
-    RunOff,
-)
-from contracts.governance.views.rules import Counts, DecisionRule, Outcome, Subject
-from contracts.governance.views.votes import BallotMode, Totals
-from contracts.vocabulary import Post, Role, RollKind
-from services.governance.authority import authorize, require_account
+from contracts.governance.views.rules import DecisionRule
 from services.governance.roll.roll import Roll
 from services.governance.rule.rules import hash_rule
 from services.governance.topic.wording import SubjectMatch
-from services.governance.vote.guards import GuardInput
-from services.governance.vote.lifecycle import By, Row, State, Step, roles_of, transition
-from services.governance.vote.recalled import (
-    TO_END_VOTING,
-    Recalled,
-    is_district,
-    is_recalled,
-    refuse_own_recall,
+from services.governance.vote.lifecycle import Step
+from services.governance.vote.stepping import StepOutcome, apply_row, check_step
+from services.governance.vote.vote import (
+    MAX_TEXT_LENGTH,
+    MAX_TITLE_LENGTH,
+    MIN_TEXT_LENGTH,
+    ObjectionStatus,
+    Vote,
 )
 from services.wording import fit_text
-from services.governance.vote.vote import MAX_TEXT_LENGTH, MAX_TITLE_LENGTH, MIN_TEXT_LENGTH, ObjectionStatus, StepOutcome, Vote, apply_row, check_step
 
 
 def record_study(

@@ -46,6 +46,7 @@ from services.governance.roll.roll import Roll
 from services.governance.topic.repository import Topics
 from services.governance.topic.topic import Topic
 from services.governance.vote import reads, repository
+from services.governance.vote.access import is_leader
 from services.governance.vote.actions import VoteContext, find_next_step, list_actions, list_open_steps
 from services.governance.vote.box_repository import find_polling
 from services.governance.vote.departed import list_dead_candidates, list_departed
@@ -57,7 +58,7 @@ from services.governance.vote.paper_repository import read_progress
 from services.governance.vote.proxies import drop_lapsed
 from services.governance.vote.results import ObjectionCounts, is_for_district
 from services.governance.vote.roll_guards import compute_objection_deadline
-from services.governance.vote.vote import Nominee, Vote, is_leader
+from services.governance.vote.vote import Nominee, Vote
 
 _SAME = (
     "place",

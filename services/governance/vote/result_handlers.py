@@ -39,7 +39,8 @@ from services.governance.vote.repository import (
     find_successor,
     snapshot_count,
 )
-from services.governance.vote.vote import StepOutcome, Vote
+from services.governance.vote.stepping import StepOutcome
+from services.governance.vote.vote import Vote
 
 
 def begin_count(command: commands.BeginCount, uow: UnitOfWork) -> VoteReceipt:

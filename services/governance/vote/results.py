@@ -16,19 +16,16 @@ from contracts.vocabulary import Role
 from services.governance.authority import authorize, require_account
 from services.governance.errors import AlreadyResolved
 from services.governance.roll.roll import Roll
+from services.governance.vote.access import authorize_in_vote
 from services.governance.vote.counting import plan_run_off_ballot
 from services.governance.vote.lifecycle import FINAL, By, State, Step, transition
+from services.governance.vote.stepping import StepOutcome, apply_row, build_guard_input, check_step
 from services.governance.vote.vote import (
     MAX_TEXT_LENGTH,
     MIN_ONLINE_BALLOTS,
     MIN_TEXT_LENGTH,
     ObjectionStatus,
-    StepOutcome,
     Vote,
-    apply_row,
-    authorize_in_vote,
-    build_guard_input,
-    check_step,
 )
 from services.wording import fit_text
 

@@ -19,7 +19,8 @@ from services.governance.vote.casting import Channel, Participation
 from services.governance.vote.lifecycle import Step
 from services.governance.vote.paper import Slip
 from services.governance.vote.results import Objection
-from services.governance.vote.vote import ObjectionStatus, StepOutcome, Vote, take_timed_step
+from services.governance.vote.stepping import StepOutcome, take_timed_step
+from services.governance.vote.vote import ObjectionStatus, Vote
 from tests.unit.governance.a_vote import COMMITTEE, VOTE, a_roll, a_vote, elector, entitlement, entries
 from tests.unit.governance.builders import NOW, somebody
 

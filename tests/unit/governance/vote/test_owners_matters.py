@@ -14,7 +14,7 @@ from services.governance.errors import UnsuitableRule
 from services.governance.rule.rules import get_rule
 from services.governance.topic.queries import find_doubted_subjects
 from services.governance.vote.drafting import list_doubted_subjects, match_subjects
-from services.governance.vote.vote import bind_rule
+from services.governance.vote.preparation import bind_rule
 from tests.unit.governance.a_vote import COMMITTEE
 from tests.unit.governance.vote.test_votes_put_right import Committee
 

@@ -28,14 +28,22 @@ from services.governance.rule.rules import get_rule
 from services.governance.topic.wording import SubjectMatch
 from services.governance.vote import counting, election_guards, guards, results
 from services.governance.vote import drafting as drafts
-from services.governance.vote import vote as decisions
 from services.governance.vote.ballot import Ballot
 from services.governance.vote.casting import Mandate
 from services.governance.vote.drafting import RelatedVotes
 from services.governance.vote.handlers import store_roll_chunk
 from services.governance.vote.lifecycle import TABLE, VOTE, State, Step
+from services.governance.vote.preparation import (
+    bind_rule,
+    correct_notice,
+    freeze_roll,
+    give_notice,
+    record_study,
+    request_roll,
+)
 from services.governance.vote.repository import Votes
 from services.governance.vote.results import Objection
+from services.governance.vote.stepping import take_timed_step
 from services.governance.vote.vote import ObjectionStatus, Vote
 from tests.support.electing import a_candidate
 from tests.support.memory import MemoryService
@@ -110,7 +118,7 @@ def begin_round(target: State, who: Principal) -> None:
 
 
 def timed(vote: Vote, _: Principal, now: datetime) -> None:
-    assert decisions.take_timed_step(vote, quorum_met=vote.extended_until is None, now=now + DAY) is not None
+    assert take_timed_step(vote, quorum_met=vote.extended_until is None, now=now + DAY) is not None
 
 
 Move = Callable[[Vote, Principal, datetime], object]
@@ -126,13 +134,13 @@ MOVES: dict[Step, Move] = {
         now=now,
     ),
     Step.TAKE_BACK: lambda vote, who, now: drafts.take_back(vote, who, now=now),
-    Step.RECORD_STUDY: lambda vote, who, now: decisions.record_study(
+    Step.RECORD_STUDY: lambda vote, who, now: record_study(
         vote, asks.RecordStudy(**IT, studied_on=AS_OF, text=TEXT), who, now=now
     ),
-    Step.BIND_RULE: lambda vote, who, now: decisions.bind_rule(
+    Step.BIND_RULE: lambda vote, who, now: bind_rule(
         vote, get_rule("CN-2026.residents"), who, in_force=True, about=SubjectMatch(), heard=False, now=now
     ),
-    Step.REQUEST_ROLL: lambda vote, who, now: decisions.request_roll(
+    Step.REQUEST_ROLL: lambda vote, who, now: request_roll(
         vote, a_roll(fault="root"), asks.RequestRoll(**IT, as_of=AS_OF), who, now=now
     ),
     Step.ROLL_ANSWERED: answered,
@@ -142,7 +150,7 @@ MOVES: dict[Step, Move] = {
     Step.ANSWER_OBJECTION: lambda vote, who, now: results.answer_objection(
         vote, OBJECTION, asks.AnswerObjection(**ANSWER, upheld=vote.void_reason is not None), who, now=now
     ),
-    Step.FREEZE_ROLL: lambda vote, who, now: decisions.freeze_roll(
+    Step.FREEZE_ROLL: lambda vote, who, now: freeze_roll(
         vote, a_roll(), who, difference=None, objections=ObjectionStatus(), now=now
     ),
     Step.NAME_CANDIDATES: lambda vote, who, now: name_candidates(
@@ -157,8 +165,8 @@ MOVES: dict[Step, Move] = {
     Step.WITHDRAW_CANDIDATE: lambda vote, who, now: withdraw_candidate(
         vote, WithdrawCandidate(**IT, candidate="c0"), who, now=now
     ),
-    Step.GIVE_NOTICE: lambda vote, who, now: decisions.give_notice(vote, a_roll(), NOTICE, who, now=now),
-    Step.CORRECT_NOTICE: lambda vote, who, now: decisions.correct_notice(
+    Step.GIVE_NOTICE: lambda vote, who, now: give_notice(vote, a_roll(), NOTICE, who, now=now),
+    Step.CORRECT_NOTICE: lambda vote, who, now: correct_notice(
         vote,
         a_roll(),
         asks.CorrectNotice(**IT, **TIMES, reason="时间有误"),

@@ -21,8 +21,9 @@ from services.governance.vote.drafting import list_doubted_subjects
 from services.governance.vote.errors import ObjectionUpheld, PleaseConfirm
 from services.governance.vote.handlers import COMMANDS, store_roll_chunk
 from services.governance.vote.lifecycle import State
+from services.governance.vote.preparation import freeze_roll
 from services.governance.vote.repository import Corrections, ObjectionStore, Votes
-from services.governance.vote.vote import ObjectionStatus, Vote, freeze_roll
+from services.governance.vote.vote import ObjectionStatus, Vote
 from tests.support.memory import MemoryService
 from tests.unit.governance.a_vote import COMMITTEE, DAY, VOTE, a_roll, a_vote, answers, drafting, entries
 from tests.unit.governance.builders import NOW
