@@ -30,7 +30,8 @@ from services.registry.accounts.grids import group_workers_by_grid
 from services.registry.accounts.staff_reads import list_open_accounts
 from services.registry.care.rounds.cards import list_worker_names
 from services.registry.care.rounds.history import find_last_visits
-from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
+from services.registry.care.rounds.models import commitments
+from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments
 from services.registry.care.rounds.residents import compute_age
 from services.registry.care.rounds.watch_participants import list_neighbours
 from services.registry.history_scope import HistoryScope

@@ -20,7 +20,7 @@ from services.registry import metrics
 from services.registry.care.canvasses import repository as canvasses
 from services.registry.care.party import queries as party_queries
 from services.registry.care.party import repository as party
-from services.registry.care.rounds import repository as rounds
+from services.registry.care.rounds.diary_repository import list_notes
 from services.registry.care.rounds.queries import list_own_grids
 from services.registry.care.volunteers.repository import list_services
 from services.registry.privacy.queries import list_own_requests
@@ -66,7 +66,7 @@ def get_own_record(database: Database, principal: Principal, _query: GetOwnRecor
             connection, party.list_member_offers(connection, principal.account)
         )
         is_confirmed = principal.unconfirmed_since is None
-        notes = rounds.list_notes(connection, principal.account, grids=None, with_canvasses=is_confirmed)
+        notes = list_notes(connection, principal.account, grids=None, with_canvasses=is_confirmed)
         notes += canvasses.list_notes(connection, principal.account, grids=None) if is_confirmed else ()
         is_alone = is_confirmed and not principal.shares_number
         seen_by = reads.list_reveals(connection, principal.account, limit=_MAX_ROWS, confidential=is_alone)
@@ -99,7 +99,7 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
             found = msgspec.structs.replace(
                 found,
                 notes=found.notes
-                + rounds.list_notes(uow.connection, person_id, grids=grids)
+                + list_notes(uow.connection, person_id, grids=grids)
                 + canvasses.list_notes(uow.connection, person_id, grids=grids),
             )
     metrics.REVEALS.inc()

@@ -19,7 +19,7 @@ from contracts.registry.events import Tier
 from services.registry.accounts.repository import accounts
 from services.registry.care.agreements.repository import agreements
 from services.registry.care.party.repository import party_offers
-from services.registry.care.rounds.repository import commitments, entries
+from services.registry.care.rounds.models import commitments, entries
 from services.registry.care.volunteers.repository import teams
 from services.registry.places.organisation.community import build_bodies
 from services.registry.places.organisation.models import grouped_households, groups

@@ -10,7 +10,7 @@ from contracts.registry.commands.updates import SubmitRegisterUpdate
 from contracts.registry.events import UpdateNews
 from contracts.registry.views.updates import UpdateDetails, UpdateKind, UpdateState
 from services.registry.care.rounds.authority import find_carer
-from services.registry.care.rounds.repository import find_home
+from services.registry.care.rounds.lookups import find_home
 from services.registry.care.rounds.residents import find_person_home
 from services.registry.residents.property.buildings import find_building, is_vacant
 from services.registry.updates.handlers import submit_update

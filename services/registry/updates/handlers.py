@@ -24,9 +24,9 @@ from contracts.registry.events import UpdateNews
 from contracts.registry.views.updates import RegisterUpdateReceipt, UpdateDetails
 from contracts.registry.views.updates import UpdateKind as Kind
 from contracts.registry.views.updates import UpdateState as State
-from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds.authority import list_worked_grids
 from services.registry.care.rounds.handlers import load_place_for_carer
+from services.registry.care.rounds.lookups import find_home
 from services.registry.residents.moves.handlers import list_household_members
 from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.errors import UnknownHousehold
@@ -195,7 +195,7 @@ def _load_update(
     """Load an update of the caller's grids (`as_worker`) or community, and check that it is in `state`."""
     community = None if as_worker else require_served_community(uow.principal)
     update = uow.store(RegisterUpdates).get(update_id)
-    home = None if update is None else rounds.find_home(uow.connection, update.content.details.household)
+    home = None if update is None else find_home(uow.connection, update.content.details.household)
     if update is None or home is None:
         raise NotFound
     if not (home.grid in list_worked_grids(uow.principal) if as_worker else home.community == community):

@@ -8,7 +8,7 @@ from chassis.working_calendar import OFFICE_HOURS, Calendar, Hours
 from contracts.envelope import uuid7
 from contracts.registry.events import RegisterUpdateChanged, UpdateNews
 from contracts.registry.views.updates import UpdateDetails, UpdateKind, UpdateState
-from services.registry.care.rounds import repository as rounds
+from services.registry.care.rounds.lookups import find_home
 from services.registry.places.calendar.repository import find_working_hours, list_years
 from services.registry.residents.property.buildings import find_building
 from services.registry.updates.update import REGISTER, Content, RegisterUpdate
@@ -34,7 +34,7 @@ def open_update(update_id: UUID, details: UpdateDetails, uow: UnitOfWork, *, by:
 
 def publish(update: RegisterUpdate, news: UpdateNews, uow: UnitOfWork) -> None:
     """Publish news of an update, for the clerks or the grid workers of its household."""
-    if home := rounds.find_home(uow.connection, update.content.details.household):
+    if home := find_home(uow.connection, update.content.details.household):
         subject = f"register-update:{uuid7()}"
         event = RegisterUpdateChanged(
             update_id=update.update_id, news=news, community=home.community, grid=home.grid, at=uow.now

@@ -27,9 +27,9 @@ from contracts.registry.views.updates import (
     UpdateKind,
 )
 from contracts.vocabulary import Role
-from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import find_carer, require_carer
+from services.registry.care.rounds.lookups import find_home, load_account_names, load_addresses
 from services.registry.care.rounds.queries import MAX_PAGE_SIZE, list_own_grids
 from services.registry.places.organisation.models import places
 from services.registry.residents.people import masking
@@ -114,11 +114,11 @@ def _build_views(
 ) -> tuple[RegisterUpdateView, ...]:
     """Build the views of updates. Personal details are masked, except for the updates in `to_decide`."""
     details = [each.content.details for each in updates]
-    addresses = rounds.load_addresses(
+    addresses = load_addresses(
         connection, {code for each in details for code in (each.household, each.destination)}
     )
     members = PersonStore.find(connection, {member for each in details for member in each.members})
-    names = rounds.load_account_names(
+    names = load_account_names(
         connection, {by for each in updates for by in (each.submitted_by, each.settled_by) if by}
     )
     return tuple(
@@ -165,13 +165,13 @@ def _build_match_view(connection: Connection, principal: Principal, person: Pers
     The address and the phone are left out unless the caller looks after the person's last home.
     """
     last = connection.execute(_LAST_HOME, {"person_id": person.person_id}).first()
-    home = None if last is None else rounds.find_home(connection, last[0])
+    home = None if last is None else find_home(connection, last[0])
     view = NewcomerMatch(
         person_id=person.person_id, address=None, has_left=bool(last and last[1]), phone=None
     )
     if home is None or not find_carer(principal, community=home.community, grid=home.grid):
         return view
-    address = rounds.load_addresses(connection, {home.household}).get(home.household)
+    address = load_addresses(connection, {home.household}).get(home.household)
     return replace(view, address=address, phone=person.phone and masking.mask_phone(person.phone))
 
 

@@ -14,7 +14,7 @@ from chassis.principal import Principal
 from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import Role
 from services.registry.care.rounds import residents
-from services.registry.care.rounds.repository import load_addresses
+from services.registry.care.rounds.lookups import load_addresses
 from services.registry.places.organisation.models import places
 from services.registry.updates.repository import RegisterUpdates, updates
 from services.todos import build_todo

@@ -26,7 +26,7 @@ from services.registry.care.canvasses.repository import (
     parts,
     targets,
 )
-from services.registry.care.rounds.repository import load_account_names
+from services.registry.care.rounds.lookups import load_account_names
 from services.registry.sql import place_above
 from services.wording import fit_text
 

@@ -12,10 +12,12 @@ from contracts.vocabulary import Role
 from services.registry.care.canvasses.canvass import Answer, Canvass, Target
 from services.registry.care.rounds import commitment
 from services.registry.care.rounds.commitment import MAX_ABOUT_LENGTH, ErrandRecord
+from services.registry.care.rounds.diary_repository import Entries
 from services.registry.care.rounds.handlers import load_place_for_carer
 from services.registry.care.rounds.lifecycle import GuardInput, Step, transition
+from services.registry.care.rounds.lookups import load_addresses
 from services.registry.care.rounds.news import Newsletter
-from services.registry.care.rounds.repository import Commitments, Entries, load_addresses
+from services.registry.care.rounds.repository import Commitments
 
 # An errand is due at the end of a day, and one from just before midnight must not be late at once.
 _LEAST_TIME = timedelta(hours=2)

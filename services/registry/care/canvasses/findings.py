@@ -8,7 +8,7 @@ from contracts.registry.views.canvasses import CanvassResult as Result
 from contracts.registry.views.updates import UpdateDetails, UpdateKind
 from services.registry.care.canvasses.canvass import Answer, Canvass, Target
 from services.registry.care.rounds import visit_signs
-from services.registry.care.rounds.repository import Entries
+from services.registry.care.rounds.diary_repository import Entries
 from services.registry.hooks import HAND_IN_FINDING, RETRACT_FINDING
 
 _MAX_NOTE_LENGTH = 200

@@ -12,8 +12,8 @@ from contracts.registry.events import CareNews
 from services.registry.care.canvasses import repository
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets, parts, targets
 from services.registry.care.rounds.following import find_present_home
+from services.registry.care.rounds.lookups import find_home
 from services.registry.care.rounds.news import Newsletter
-from services.registry.care.rounds.repository import find_home
 from services.registry.hooks import BuildingTransfer, PersonChange
 
 _IS_RUNNING = sa.exists().where(

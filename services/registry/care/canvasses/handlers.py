@@ -27,9 +27,9 @@ from services.registry.care.canvasses.canvass import (
 from services.registry.care.canvasses.creation import create_canvass
 from services.registry.care.canvasses.queries import OffTheList, load_community_progress, require_own_grid
 from services.registry.care.canvasses.repository import Canvasses, Parts, Targets
-from services.registry.care.rounds import handlers as diary
 from services.registry.care.rounds.authority import may_correct
-from services.registry.care.rounds.repository import Entries
+from services.registry.care.rounds.diary_handlers import correct_entry, write_entry
+from services.registry.care.rounds.diary_repository import Entries
 from services.registry.care.rounds.residents import has_lived_in
 from services.registry.residents.people.authority import require_served_community
 from services.wording import fit_text
@@ -100,7 +100,7 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
         # The diary refuses to change the result of an entry that is tied to a canvass.
         entries.put(earlier.entry_id, replace(earlier, canvass_id=None))
         correction = CorrectEntry(command_id=answer.entry_id, entry_id=earlier.entry_id, heard=heard, met=met)
-        entry_id = diary.correct_entry(correction, uow).entry_id
+        entry_id = correct_entry(correction, uow).entry_id
     else:
         # If the person never lived there, or has moved to another grid, the visit counts for no household.
         is_misplaced = target.person_id and (
@@ -115,7 +115,7 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
             heard=heard,
             done_at=answer.at,
         )
-        entry_id = diary.write_entry(visit, uow, updates_watch=False).entry_id
+        entry_id = write_entry(visit, uow, updates_watch=False).entry_id
     entry = entries.get(entry_id)
     assert entry is not None, "it has just been written"
     tied = replace(

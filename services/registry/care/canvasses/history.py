@@ -13,8 +13,8 @@ from services.registry.care.canvasses import repository
 from services.registry.care.canvasses.canvass import Canvass, Target
 from services.registry.care.canvasses.queries import add_diary_notes
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets, targets
+from services.registry.care.rounds.lookups import load_account_names
 from services.registry.care.rounds.queries import list_own_grids
-from services.registry.care.rounds.repository import load_account_names
 from services.registry.history_scope import HistoryScope, get_day_end
 from services.registry.sql import place_above
 

@@ -49,9 +49,10 @@ from services.registry.care.canvasses.canvass import (
     find_new_failures,
 )
 from services.registry.care.canvasses.repository import Canvasses, Progress, Targets
-from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import may_read_confidential, require_carer
+from services.registry.care.rounds.diary_repository import Entries
+from services.registry.care.rounds.lookups import list_grids, load_account_names, load_addresses
 from services.registry.care.rounds.queries import list_own_grids
 from services.registry.residents.people.authority import require_served_community
 from services.registry.residents.people.facts import FACTS
@@ -75,7 +76,7 @@ def require_own_grid(connection: Connection, principal: Principal, building: str
 
 def load_community_progress(connection: Connection, principal: Principal, canvass_id: UUID) -> Progress:
     """Return the progress of a canvass in a clerk's community. Raises: Forbidden, NotFound."""
-    grids = rounds.list_grids(connection, require_served_community(principal))
+    grids = list_grids(connection, require_served_community(principal))
     found = repository.list_progress(connection, grids, only=canvass_id)
     if not found:
         raise NotFound
@@ -86,7 +87,7 @@ def list_canvasses(database: Database, principal: Principal, _query: ListCanvass
     """Return the canvasses of a clerk's community. Raises: Forbidden."""
     with database.reading() as connection:
         found = repository.list_progress(
-            connection, rounds.list_grids(connection, require_served_community(principal))
+            connection, list_grids(connection, require_served_community(principal))
         )
         canvasses = Canvasses.find(connection, [each.canvass_id for each in found])
         now = cell_now(connection)
@@ -134,7 +135,7 @@ def draft_case(database: Database, principal: Principal, query: DraftCanvassCase
             # A worker can only report in her own grid.
             household, moved_to = (
                 None,
-                f"现住{rounds.load_addresses(connection, {household})[household].zh}\n",
+                f"现住{load_addresses(connection, {household})[household].zh}\n",
             )
         elif household:
             building = repository.find_building(connection, household)
@@ -194,7 +195,7 @@ def _load_and_log_access(database: Database, principal: Principal, found: Progre
                 _add_phone_flags(connection, views),
                 find_people_at_risk(connection, found.buildings, today=today),
             )
-        names = rounds.load_addresses(connection, {*found.buildings})
+        names = load_addresses(connection, {*found.buildings})
     doors = (each.household for each in targets if each.answers and each.person_id is None)
     residents.log_access(
         database, principal, doors, persons=(each.person_id for each in targets if each.person_id)
@@ -232,9 +233,7 @@ def add_diary_notes(
     A note is left empty if the caller may not read it. A clerk may read the note of a failed check, unless
     the grid worker marked it confidential.
     """
-    entries = rounds.Entries.find(
-        connection, [recorded.entry_id for each in targets for recorded in each.answers]
-    )
+    entries = Entries.find(connection, [recorded.entry_id for each in targets for recorded in each.answers])
 
     def note_of(target: Target, recorded: Answer) -> str:
         entry = entries.get(recorded.entry_id)
@@ -260,11 +259,9 @@ def build_target_views(
     connection: Connection, found: Progress, *, targets: Sequence[Target], today: date
 ) -> tuple[CanvassTargetView, ...]:
     """Return the views of some targets, with masked names."""
-    addresses = rounds.load_addresses(connection, {each.household or each.building for each in targets})
+    addresses = load_addresses(connection, {each.household or each.building for each in targets})
     people = residents.load_speakers(connection, (each.person_id for each in targets), today=today)
-    authors = rounds.load_account_names(
-        connection, {recorded.by for each in targets for recorded in each.answers}
-    )
+    authors = load_account_names(connection, {recorded.by for each in targets for recorded in each.answers})
     listed = {each.premises_id for _, each in repository.list_premises(connection, found.buildings)}
     results = {each.target_id: each.current.result for each in targets if each.current}
     results |= dict.fromkeys(repository.find_departed(connection, found), CanvassResult.GONE)

@@ -10,8 +10,8 @@ from contracts.registry.events import CareNews
 from services.registry.care.canvasses import repository
 from services.registry.care.canvasses.canvass import Target, build_roll_call
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets
+from services.registry.care.rounds.lookups import find_home
 from services.registry.care.rounds.news import Newsletter
-from services.registry.care.rounds.repository import find_home
 
 
 def add_home(event: HelpRequested, uow: UnitOfWork) -> None:

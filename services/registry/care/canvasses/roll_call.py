@@ -41,7 +41,7 @@ from services.registry.care.canvasses.at_risk import find_people_at_risk, sort_b
 from services.registry.care.canvasses.canvass import Canvass, Target, build_roll_call
 from services.registry.care.canvasses.queries import build_target_views
 from services.registry.care.canvasses.repository import Canvasses, Part, Parts, Targets
-from services.registry.care.rounds import repository as rounds
+from services.registry.care.rounds.lookups import list_grids
 from services.registry.care.rounds.queries import list_own_grids
 from services.registry.care.rounds.staffing import load_workers
 from services.registry.residents.people import reads
@@ -262,7 +262,7 @@ def _list_visible_grids(connection: Connection, principal: Principal) -> Collect
     if principal.has(Role.DISPATCHER, Role.INSPECTOR):
         return connection.scalars(_GRIDS).all()
     if principal.has(Role.COMMITTEE) and (community := principal.scope.get("community")):
-        return rounds.list_grids(connection, community)
+        return list_grids(connection, community)
     return list_own_grids(connection, principal)
 
 

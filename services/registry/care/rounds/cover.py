@@ -16,7 +16,7 @@ from services.registry.accounts.grids import is_stand_in
 from services.registry.accounts.repository import AccountStore
 from services.registry.accounts.staff import list_appointments
 from services.registry.accounts.staff_handlers import apply_change
-from services.registry.care.rounds import repository
+from services.registry.care.rounds.lookups import find_home
 from services.registry.residents.people.authority import require_managed_community
 
 _MAX_COVER_PERIOD = timedelta(days=366)
@@ -63,7 +63,7 @@ def end_cover(message: EndCover, uow: UnitOfWork) -> CoverReceipt:
 def _load_stand_in(message: ArrangeCover | EndCover, uow: UnitOfWork) -> tuple[Account, str]:
     """Return the stand-in's account and the grid's community."""
     own = None if uow.principal.has(Role.OPERATOR) else require_managed_community(uow.principal)
-    place = repository.find_home(uow.connection, message.grid)
+    place = find_home(uow.connection, message.grid)
     known = uow.store(AccountStore).get(message.account_id)
     if known is None or place is None or place.grid != message.grid or own not in {None, place.community}:
         raise NotFound

@@ -10,46 +10,38 @@ from msgspec.structs import asdict, replace
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.local_time import to_local_day
 from chassis.processing.commands import CommandRoute, command
-from chassis.refusal import IllegalTransition, Invalid
+from chassis.refusal import Invalid
 from contracts.registry.commands.rounds import (
     CorrectEntry,
-    CorrectErrand,
-    EndCommitment,
-    FinishErrand,
-    HandInErrand,
-    PlanVisits,
-    TakeErrand,
     WithdrawEntry,
     WriteEntry,
     WriteEntryOfCase,
 )
 from contracts.registry.views.rounds import CommitmentKind as Kind
-from contracts.registry.views.rounds import CommitmentReceipt, CommitmentState, DiaryReceipt, Met
-from contracts.registry.views.watches import WatchEnding
+from contracts.registry.views.rounds import CommitmentState, DiaryReceipt, Met
 from services.offline import MAX_AGE, resolve_offline_time
 from services.registry.care.rounds import commitment as decisions
 from services.registry.care.rounds import entry as diary
-from services.registry.care.rounds import repository, residents, visit_signs
+from services.registry.care.rounds import visit_signs
 from services.registry.care.rounds.authority import (
     Carer,
     find_carer,
     may_correct,
-    may_read_confidential,
     require_carer,
 )
 from services.registry.care.rounds.commitment import Commitment, Home
+from services.registry.care.rounds.diary_repository import Entries, Versions, is_kept_by_another
 from services.registry.care.rounds.entry import Entry
-from services.registry.care.rounds.errors import UnknownCommitment, UnknownEntry, VisitedAlready
-from services.registry.care.rounds.lifecycle import Step
+from services.registry.care.rounds.errors import UnknownEntry
+from services.registry.care.rounds.handlers import (
+    check_speaker,
+    load_commitment_for_carer,
+    load_place_for_carer,
+    save,
+)
 from services.registry.care.rounds.queries import list_own_grids
-from services.registry.care.rounds.diary_repository import Entries, Versions
 from services.registry.care.rounds.repository import Commitments
-from services.registry.care.rounds.watch import set_ending
-from services.registry.care.rounds.watch_events import report_end
-from services.registry.residents.people.errors import UnknownHousehold, UnknownPerson
-from services.registry.care.rounds.lookups import find_home
-from services.registry.care.rounds.diary_repository import is_kept_by_another
-from services.registry.care.rounds.handlers import load_commitment_for_carer, load_place_for_carer, save
+from services.registry.residents.people.errors import UnknownHousehold
 
 
 def write_entry(command: WriteEntry, uow: UnitOfWork, *, updates_watch: bool = True) -> DiaryReceipt:
@@ -67,7 +59,7 @@ def write_entry(command: WriteEntry, uow: UnitOfWork, *, updates_watch: bool = T
         promise=command.promise,
         promise_by=command.promise_by,
     )
-    _check_speaker(command.person_id or None, home.household, uow)
+    check_speaker(command.person_id or None, home.household, uow)
     kept = None if command.keeps is None else load_commitment_for_carer(command.keeps, uow)[0]
     at = resolve_offline_time(command.done_at, after=uow.now - MAX_AGE, now=uow.now) or uow.now
     entry = Entry(
@@ -122,7 +114,7 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     if (corrected.household, corrected.met) != (found.household, found.met):
         corrected = _move_visit(found, corrected, uow)
     if (corrected.person_id, corrected.household) != (found.person_id, found.household):
-        _check_speaker(corrected.person_id, corrected.household, uow)
+        check_speaker(corrected.person_id, corrected.household, uow)
     uow.store(Entries).put(corrected.entry_id, corrected)
     uow.store(Versions).put(earlier.version_id, earlier)
     visit_signs.apply_correction(found, corrected, uow)
@@ -239,17 +231,6 @@ def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
     return replace(corrected, community=home.community, grid=home.grid)
 
 
-def _check_speaker(person_id: UUID | None, household: str | None, uow: UnitOfWork) -> None:
-    """Check that the resident who spoke lives, or once lived, in the household.
-
-    A former resident is accepted because an entry written offline may arrive after they have moved out.
-
-    Raises: Invalid.
-    """
-    if person_id is not None and not residents.has_lived_in(uow.connection, person_id, household):
-        raise Invalid("choose somebody who is registered in this household", field="person_id")
-
-
 def _save_promise(promised: Commitment, entry: Entry, uow: UnitOfWork) -> None:
     """Store a promise, copying the place, the speaker and the confidentiality from its diary entry.
 
@@ -309,7 +290,9 @@ def _require_own_grid(uow: UnitOfWork) -> str:
     if not grids:
         raise UnknownHousehold("name the household", field="household")
     return grids[0]
-DIARY_COMMANDS: tuple[CommandRoute, ...] = (
+
+
+COMMANDS: tuple[CommandRoute, ...] = (
     command(WriteEntry, write_entry),
     command(WriteEntryOfCase, write_entry),
     command(CorrectEntry, correct_entry),

@@ -1,27 +1,22 @@
 """The diary in PostgreSQL. Its free text is encrypted."""
 
 from collections.abc import Sequence
-from datetime import date, datetime
+from datetime import datetime
 from typing import ClassVar, NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
-from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
-from chassis.data.sql import Condition, Expression, Query, equals_any, inline, is_one_of
+from chassis.data.sql import Query, equals_any
 from contracts.registry.views.privacy import HomeNote
-from contracts.registry.views.rounds import Doorstep, HouseholdDeath
-from contracts.vocabulary import Name
-from services.registry.care.rounds.commitment import Commitment, Home
+from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.entry import Entry, Version
-from services.registry.places.organisation.models import places
-from services.registry.residents.people.models import persons, residences
-from services.registry.residents.people.sealed_store import SealedStore
-from services.registry.sql import to_local_date
-from services.registry.care.rounds.models import commitments, entries, versions
 from services.registry.care.rounds.lookups import find_home
+from services.registry.care.rounds.models import commitments, entries, versions
 from services.registry.care.rounds.repository import Commitments, Reader
+from services.registry.residents.people.sealed_store import SealedStore
+
 _MEMBERS = sa.text("""
 SELECT person_id FROM residence JOIN person USING (person_id)
 WHERE household = :household AND valid_to IS NULL AND died_on IS NULL

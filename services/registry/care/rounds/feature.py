@@ -4,6 +4,7 @@ from chassis.features import Feature, erased, impersonal
 from services.registry.care.rounds import (
     cards,
     cover,
+    diary_handlers,
     directory,
     following,
     handlers,
@@ -42,7 +43,7 @@ DELETE FROM commitment WHERE least(about, reason, errand, watch) < :oldest AND a
 """
 
 ROUNDS = Feature(
-    commands=(*cover.COMMANDS, *handlers.COMMANDS),
+    commands=(*cover.COMMANDS, *handlers.COMMANDS, *diary_handlers.COMMANDS),
     queries=(*directory.QUERIES, *queries.QUERIES, *cards.QUERIES),
     tables=(erased("commitment", "diary_entry", "diary_version"), impersonal("service_card")),
     hooks=(

@@ -17,11 +17,13 @@ from contracts.registry.events import CareNews
 from contracts.registry.views.lists import CareNeed
 from contracts.registry.views.rounds import CommitmentChange
 from contracts.registry.views.rounds import CommitmentKind as Kind
-from services.registry.care.rounds import relocation, repository
+from services.registry.care.rounds import relocation
 from services.registry.care.rounds.commitment import Commitment, Home, amend_visits
 from services.registry.care.rounds.lifecycle import Step
+from services.registry.care.rounds.lookups import find_home
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.news import Newsletter
-from services.registry.care.rounds.repository import OWED_SINCE, Commitments, commitments
+from services.registry.care.rounds.repository import OWED_SINCE, Commitments
 from services.registry.hooks import BuildingTransfer, PersonChange
 from services.registry.residents.people.models import residences
 from services.registry.residents.people.repository import PersonStore
@@ -92,7 +94,7 @@ def follow_buildings(transfers: Sequence[BuildingTransfer], uow: UnitOfWork) -> 
     follower, by_building = _Follower(uow), [each.building for each in transfers]
     query = _LOCKED.where(_IS_OPEN, equals_any(place_above(_row.household, "building"), by_building))
     for commitment in uow.store(Commitments).lock_selected(query):
-        home = repository.find_home(uow.connection, commitment.household or commitment.grid)
+        home = find_home(uow.connection, commitment.household or commitment.grid)
         if home is not None and home != relocation.get_home(commitment):
             follower.hand_over(commitment, home)
     follower.news.send()

@@ -11,15 +11,11 @@ from sqlalchemy import Connection
 from chassis.data.sql import Condition, equals_any, inline, is_one_of
 from contracts.history import MAX_OPEN_ENTRIES, HistoryEntry, HistoryKind
 from contracts.registry.views.rounds import CommitmentKind, Met
+from services.registry.care.rounds.diary_repository import Entries
+from services.registry.care.rounds.lookups import load_account_names
+from services.registry.care.rounds.models import commitments, entries
 from services.registry.care.rounds.queries import load_reader
-from services.registry.care.rounds.repository import (
-    OWED_SINCE,
-    Commitments,
-    Entries,
-    commitments,
-    entries,
-    load_account_names,
-)
+from services.registry.care.rounds.repository import OWED_SINCE, Commitments
 from services.registry.history_scope import HistoryScope, get_day_end
 
 _entry, _commitment = entries.c, commitments.c

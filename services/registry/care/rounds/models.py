@@ -1,24 +1,7 @@
 """The tables of commitments and of the diary."""
 
-from collections.abc import Sequence
-from datetime import date, datetime
-from typing import ClassVar, NamedTuple
-from uuid import UUID
-
 import sqlalchemy as sa
-from sqlalchemy import Connection
 from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
-
-from chassis.data.sql import Condition, Expression, Query, equals_any, inline, is_one_of
-from contracts.registry.views.privacy import HomeNote
-from contracts.registry.views.rounds import Doorstep, HouseholdDeath
-from contracts.vocabulary import Name
-from services.registry.care.rounds.commitment import Commitment, Home
-from services.registry.care.rounds.entry import Entry, Version
-from services.registry.places.organisation.models import places
-from services.registry.residents.people.models import persons, residences
-from services.registry.residents.people.sealed_store import SealedStore
-from services.registry.sql import to_local_date
 
 metadata = sa.MetaData()
 _TIME = TIMESTAMP(timezone=True)

@@ -12,7 +12,7 @@ from contracts.envelope import uuid7
 from contracts.registry.events import CareChanged, CareNews
 from contracts.vocabulary import Building
 from services.registry.care.rounds.commitment import Commitment
-from services.registry.care.rounds.repository import load_addresses
+from services.registry.care.rounds.lookups import load_addresses
 from services.registry.care.rounds.staffing import load_workers
 from services.registry.residents.property.buildings import find_building
 

@@ -42,7 +42,7 @@ from contracts.registry.views.rounds import (
 )
 from contracts.vocabulary import Role
 from services.registry.accounts.staff_reads import list_open_accounts
-from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds import diary_repository, repository, residents
 from services.registry.care.rounds.authority import (
     find_carer,
     list_worked_grids,
@@ -52,6 +52,7 @@ from services.registry.care.rounds.authority import (
 )
 from services.registry.care.rounds.commitment import Commitment
 from services.registry.care.rounds.entry import Entry
+from services.registry.care.rounds.lookups import find_home, list_grids, load_account_names, load_addresses
 from services.registry.care.rounds.repository import Reader
 from services.registry.care.rounds.staffing import is_in_charge
 
@@ -84,7 +85,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
         due = repository.list_due(connection, reader, until=today + _AHEAD, limit=MAX_DUE)
         ended = repository.list_lapsed(connection, reader, since=now - _ENDED_SHOWN_FOR, limit=MAX_DUE)
         views = _build_commitment_views(connection, [*due, *ended], today=today)
-        done = repository.count_activity(connection, principal.account, since=get_day_start(today))
+        done = diary_repository.count_activity(connection, principal.account, since=get_day_start(today))
     residents.log_note_access(database, principal, due)
     return Round(
         today=today, items=views[: len(due)], written=DayWritten(**done._asdict()), ended=views[len(due) :]
@@ -94,7 +95,7 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
 def _build_commitment_views(
     connection: Connection, found: Sequence[Commitment], *, today: date
 ) -> tuple[CommitmentView, ...]:
-    addresses = repository.load_addresses(connection, {each.household for each in found})
+    addresses = load_addresses(connection, {each.household for each in found})
     lapsed = repository.find_lapsed_errands(connection, found)
     deaths = repository.find_recent_deaths(connection, found, today=today)
     held = [each for each in found if each.holds_originals and each.state is CommitmentState.OPEN]
@@ -136,7 +137,7 @@ def get_ledger(database: Database, principal: Principal, query: GetHomeLedger) -
     """Return a household's residents with full names, which is logged. Raises: Forbidden, NotFound."""
     require_carer(principal)
     with database.reading() as connection:
-        home = repository.find_home(connection, query.household)
+        home = find_home(connection, query.household)
         if home is None or not find_carer(principal, community=home.community, grid=home.grid):
             raise NotFound
         found = residents.list_by_household(
@@ -162,7 +163,7 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
         raise Invalid(f"1 to {MAX_PAGE_SIZE}", field="limit")
     with database.reading() as connection:
         reader = load_reader(connection, principal)
-        found = repository.list_entries(
+        found = diary_repository.list_entries(
             connection,
             reader,
             household=query.household,
@@ -190,14 +191,14 @@ def _limit_to_reading(view: DiaryEntryView) -> DiaryEntryView:
 def _build_entry_views(
     connection: Connection, principal: Principal, entries: Sequence[Entry]
 ) -> tuple[DiaryEntryView, ...]:
-    versions = repository.list_versions(connection, entries)
+    versions = diary_repository.list_versions(connection, entries)
     promises = repository.load_promises(connection, entries)
-    addresses = repository.load_addresses(
+    addresses = load_addresses(
         connection, {each.household for each in entries} | {each.household for each in versions}
     )
     staff = {each.written_by for each in entries} | {each.corrected_by for each in versions}
     named = {each.person_id for each in entries} | {each.person_id for each in versions}
-    names = repository.load_account_names(connection, staff)
+    names = load_account_names(connection, staff)
     speakers = residents.load_speakers(connection, named, today=to_local_day(cell_now(connection)))
     return tuple(
         DiaryEntryView(
@@ -296,12 +297,12 @@ def get_errand(database: Database, principal: Principal, query: GetErrand) -> Er
 
 def _build_errand_views(connection: Connection, found: Sequence[Commitment]) -> tuple[ErrandView, ...]:
     versions = [version for each in found if each.errand for version in each.errand.earlier]
-    addresses = repository.load_addresses(
+    addresses = load_addresses(
         connection, {each.household for each in found} | {each.household for each in versions}
     )
     staff = {each.made_by for each in found} | {each.corrected_by for each in versions}
     named = {each.person_id for each in found} | {each.person_id for each in versions}
-    names = repository.load_account_names(connection, staff)
+    names = load_account_names(connection, staff)
     principals = residents.load_speakers(connection, named, today=to_local_day(cell_now(connection)))
     lapsed = repository.find_lapsed_errands(connection, found)
     return tuple(
@@ -350,7 +351,7 @@ def list_own_grids(connection: Connection, principal: Principal) -> tuple[str, .
     community = principal.scope.get("community")
     if not principal.has(Role.CLERK) or community is None:
         return own
-    return (*own, *repository.list_grids(connection, community))
+    return (*own, *list_grids(connection, community))
 
 
 QUERIES = (

@@ -1,106 +1,23 @@
-"""Commitments and the diary in PostgreSQL. Their free text is encrypted."""
+"""Commitments in PostgreSQL. Their free text is encrypted."""
 
 from collections.abc import Sequence
 from datetime import date, datetime
-from typing import ClassVar, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
 import sqlalchemy as sa
 from sqlalchemy import Connection
-from sqlalchemy.dialects.postgresql import BYTEA, JSONB, TIMESTAMP
 
 from chassis.data.sql import Condition, Expression, Query, equals_any, inline, is_one_of
-from contracts.registry.views.privacy import HomeNote
 from contracts.registry.views.rounds import Doorstep, HouseholdDeath
-from contracts.vocabulary import Name
-from services.registry.care.rounds.commitment import Commitment, Home
-from services.registry.care.rounds.entry import Entry, Version
+from services.registry.care.rounds.commitment import Commitment
+from services.registry.care.rounds.entry import Entry
+from services.registry.care.rounds.models import commitments
 from services.registry.places.organisation.models import places
 from services.registry.residents.people.models import persons, residences
 from services.registry.residents.people.sealed_store import SealedStore
 from services.registry.sql import to_local_date
 
-metadata = sa.MetaData()
-_TIME = TIMESTAMP(timezone=True)
-
-commitments = sa.Table(
-    "commitment",
-    metadata,
-    sa.Column("commitment_id", sa.UUID, primary_key=True),
-    sa.Column("kind", sa.Text, nullable=False),
-    sa.Column("state", sa.Text, nullable=False),
-    sa.Column("community", sa.Text, nullable=False),
-    sa.Column("grid", sa.Text, nullable=False),
-    sa.Column("household", sa.Text),
-    sa.Column("about", BYTEA, nullable=False),
-    sa.Column("due_on", sa.Date, nullable=False),
-    sa.Column("made_by", sa.UUID, nullable=False),
-    sa.Column("made_at", _TIME, nullable=False),
-    sa.Column("every_days", sa.Integer),
-    sa.Column("entry_id", sa.UUID),
-    sa.Column("seen_on", sa.Date),
-    sa.Column("reason", BYTEA),
-    sa.Column("ended_at", _TIME),
-    sa.Column("errand", BYTEA),
-    sa.Column("person_id", sa.UUID),
-    sa.Column("helpers", JSONB, nullable=False),
-    sa.Column("watch", BYTEA),
-    sa.Column("alarm_at", _TIME),
-    sa.Column("case_id", sa.UUID),
-    sa.Column("team_id", sa.UUID),
-    sa.Column("task", sa.Text),
-    sa.Column("organiser", sa.UUID),
-    sa.Column("agreement_id", sa.UUID),
-    sa.Column("confidential", sa.Boolean, nullable=False),
-    sa.Column("came_from", sa.Text),
-    sa.Column("moved_on", sa.Date),
-    sa.Column("change", sa.Text),
-)
-
-entries = sa.Table(
-    "diary_entry",
-    metadata,
-    sa.Column("entry_id", sa.UUID, primary_key=True),
-    sa.Column("at", _TIME, nullable=False),
-    sa.Column("written_by", sa.UUID, nullable=False),
-    sa.Column("community", sa.Text, nullable=False),
-    sa.Column("grid", sa.Text, nullable=False),
-    sa.Column("household", sa.Text),
-    sa.Column("met", sa.Text),
-    sa.Column("heard", BYTEA, nullable=False),
-    sa.Column("promise", BYTEA),
-    sa.Column("promise_by", sa.Date),
-    sa.Column("keeps", sa.UUID),
-    sa.Column("case_id", sa.UUID),
-    sa.Column("corrected_at", _TIME),
-    sa.Column("person_id", sa.UUID),
-    sa.Column("confidential", sa.Boolean, nullable=False),
-    sa.Column("canvass_id", sa.UUID),
-    sa.Column("withdrawn_at", _TIME),
-    sa.Column("withdrawal_reason", BYTEA),
-)
-
-versions = sa.Table(
-    "diary_version",
-    metadata,
-    sa.Column("version_id", sa.UUID, primary_key=True),
-    sa.Column("entry_id", sa.UUID, nullable=False),
-    sa.Column("heard", BYTEA, nullable=False),
-    sa.Column("person_id", sa.UUID),
-    sa.Column("confidential", sa.Boolean, nullable=False),
-    sa.Column("corrected_at", _TIME, nullable=False),
-    sa.Column("corrected_by", sa.UUID, nullable=False),
-    sa.Column("household", sa.Text),
-    sa.Column("met", sa.Text),
-    sa.Column("promise", BYTEA),
-    sa.Column("promise_by", sa.Date),
-    sa.Column("keeps", sa.UUID),
-)
-
-_HOME = sa.text("""
-SELECT place_above(code, 'community') AS community, place_above(code, 'grid') AS grid FROM place
-WHERE code = :code AND (tier = 'household' OR tier = 'grid')
-""")
 _VISITS = (
     "WHERE household = %(household)s AND kind = 'visit' AND state = 'open' ORDER BY commitment_id FOR UPDATE"
 )
@@ -113,30 +30,7 @@ AND (valid_to IS NULL OR died_on <= valid_to)
 UNION SELECT paused_household, 'reported' FROM register_update WHERE paused_household = ANY(:households)
 ORDER BY death
 """)
-_MEMBERS = sa.text("""
-SELECT person_id FROM residence JOIN person USING (person_id)
-WHERE household = :household AND valid_to IS NULL AND died_on IS NULL
-""")
-_GRIDS_OF = sa.text("SELECT code FROM place WHERE parent = :community AND tier = 'grid'")
 _BY_ID = "WHERE commitment_id = ANY(%(ids)s::uuid[])"
-_VISITED = """
-WHERE grid = %(grid)s AND household = %(household)s AND met IS NOT NULL AND at >= %(since)s
-AND withdrawn_at IS NULL FOR UPDATE
-"""
-_KEPT_BY_ANOTHER = sa.text("""
-SELECT EXISTS (
-    SELECT FROM diary_entry
-    WHERE grid = ANY(:grids) AND keeps = :promise AND entry_id <> :entry AND withdrawn_at IS NULL
-)
-""")
-_VERSIONS = "WHERE entry_id = ANY(%(ids)s) ORDER BY corrected_at DESC"
-_WRITTEN = sa.text("""
-SELECT count(*) AS entries, count(met) AS visits, count(keeps) AS kept, count(case_id) AS cases,
-    count(DISTINCT household) AS households
-FROM diary_entry WHERE written_by = :by AND at >= :since AND withdrawn_at IS NULL
-""")
-_ADDRESSES = sa.text("SELECT code, name_zh, name_en FROM place WHERE code = ANY(:codes)")
-_NAMES = sa.text("SELECT account_id, display_name FROM account WHERE account_id = ANY(:ids)")
 # As `Commitment.owed_since`.
 OWED_SINCE = sa.func.coalesce(commitments.c.moved_on, to_local_date(commitments.c.made_at))
 
@@ -188,25 +82,6 @@ class Commitments(SealedStore[UUID, Commitment], table=commitments, lock="UPDATE
         return self.lock_where(_VISITS, {"household": household})
 
 
-class Entries(SealedStore[UUID, Entry], table=entries, lock="UPDATE", upsert=True):
-    """Entries of the diary by id, locked."""
-
-    sealed = ("heard", "promise", "withdrawal_reason")
-
-    def lock_visit_entries(self, visits: Commitment) -> list[Entry]:
-        """Lock and return the diary entries of a household's visits since regular visits were agreed."""
-        return self.lock_where(
-            _VISITED, {"grid": visits.grid, "household": visits.household, "since": visits.made_at}
-        )
-
-
-class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
-    """Earlier versions of entries. They are written after their entries, and deleted with them."""
-
-    flush_order: ClassVar[int] = 1
-    sealed = ("heard", "promise")
-
-
 class Reader(NamedTuple):
     """The grids whose diary and commitments a caller may read.
 
@@ -227,29 +102,6 @@ class Reader(NamedTuple):
         return equals_any(table.c.grid, self.grids) & sa.or_(
             ~table.c.confidential, equals_any(table.c.grid, self.worked), is_author
         )
-
-
-class ActivityCounts(NamedTuple):
-    """The numbers of entries, visits, kept promises, cases and households that one account has recorded."""
-
-    entries: int
-    visits: int
-    kept: int
-    cases: int
-    households: int
-
-
-def find_home(connection: Connection, code: str) -> Home | None:
-    """Return the community and grid of a household or a grid, or None if there is no such place."""
-    row = connection.execute(_HOME, {"code": code}).one_or_none()
-    if row is None or row.grid is None:
-        return None
-    return Home(community=row.community, grid=row.grid, household=None if code == row.grid else code)
-
-
-def list_grids(connection: Connection, community: str) -> tuple[str, ...]:
-    """Return the grids of a community."""
-    return tuple(connection.execute(_GRIDS_OF, {"community": community}).scalars())
 
 
 def list_doorsteps(connection: Connection, grids: Sequence[str]) -> tuple[Doorstep, ...]:
@@ -382,111 +234,7 @@ def find_lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> 
     return set(connection.scalars(sa.select(key).where(equals_any(key, ids), _EVERYBODY_HAS_DIED)))
 
 
-def list_notes(
-    connection: Connection, person_id: UUID, *, grids: list[str] | None, with_canvasses: bool = True
-) -> tuple[HomeNote, ...]:
-    """Return the notes about a person that are neither confidential nor withdrawn, newest first.
-
-    `grids=None` means all grids.
-    """
-    diary = Entries.fetch(connection, _select_notes(entries, person_id, grids))
-    agreed = Commitments.fetch(connection, _select_notes(commitments, person_id, grids))
-    notes = [
-        *(
-            HomeNote(at=each.at, text=each.heard)
-            for each in diary
-            if each.heard and (with_canvasses or not each.canvass_id)
-        ),
-        *(HomeNote(at=each.made_at, text=_format_note(each)) for each in agreed),
-    ]
-    return tuple(sorted(notes, key=lambda note: note.at, reverse=True))
-
-
-def _select_notes(table: sa.Table, person_id: UUID, grids: list[str] | None) -> Query:
-    """Build the query for a person's entries or commitments that are neither confidential nor withdrawn."""
-    entry = entries.alias("entry")
-    is_withdrawn = sa.exists().where(entry.c.entry_id == table.c.entry_id, entry.c.withdrawn_at.is_not(None))
-    query = sa.select(table).where(table.c.person_id == person_id, ~table.c.confidential, ~is_withdrawn)
-    return query if grids is None else query.where(equals_any(table.c.grid, grids))
-
-
-def _format_note(commitment: Commitment) -> str:
-    """Join the free-text fields of a commitment into one line."""
-    errand = commitment.errand
-    more = (
-        ()
-        if errand is None
-        else (errand.scope, errand.deputy, *errand.originals, *errand.copies, errand.office)
-    )
-    return " · ".join(each for each in (commitment.about, *more, commitment.reason) if each)
-
-
-def count_activity(connection: Connection, by: UUID, *, since: datetime) -> ActivityCounts:
-    """Return the counts of an account's diary activity since a time."""
-    return ActivityCounts(*connection.execute(_WRITTEN, {"by": by, "since": since}).one())
-
-
-def list_entries(
-    connection: Connection,
-    reader: Reader,
-    *,
-    household: str | None,
-    case_id: UUID | None,
-    since: datetime | None,
-    withdrawn: bool,
-    behind: tuple[datetime, UUID] | None,
-    limit: int,
-) -> list[Entry]:
-    """Return entries of the diary, newest first.
-
-    A household's diary includes the open entries that name its present members, wherever they lived then.
-    """
-    row = entries.c
-    wanted = reader.can_read(entries, author=row.written_by)
-    if household is not None:
-        wanted &= row.household == household
-        if (home := find_home(connection, household)) and home.grid in reader.grids:
-            members = connection.scalars(_MEMBERS, {"household": household}).all()
-            wanted |= equals_any(row.person_id, members) & ~row.confidential & row.withdrawn_at.is_(None)
-    query = Entries.select().where(wanted)
-    if since is not None:
-        query = query.where(row.at >= since)
-    if case_id is not None:
-        query = query.where(row.case_id == case_id)
-    if not withdrawn:
-        query = query.where(row.withdrawn_at.is_(None))
-    if behind is not None:
-        query = query.where(sa.tuple_(row.at, row.entry_id) < behind)
-    return Entries.fetch(connection, query.order_by(row.at.desc(), row.entry_id.desc()).limit(limit))
-
-
-def list_versions(connection: Connection, found: Sequence[Entry]) -> list[Version]:
-    """Return the earlier versions of entries, the latest first."""
-    return Versions.read(connection, _VERSIONS, {"ids": [each.entry_id for each in found]})
-
-
 def load_promises(connection: Connection, found: Sequence[Entry]) -> dict[UUID | None, Commitment]:
     """Return the promises that entries have made or kept, by id."""
     ids = [each.promise_id for each in found if each.promise] + [each.keeps for each in found if each.keeps]
     return {each.commitment_id: each for each in Commitments.read(connection, _BY_ID, {"ids": ids})}
-
-
-def is_kept_by_another(connection: Connection, promised: Commitment, entry: Entry) -> bool:
-    """Return whether an entry other than this one notes a promise as kept."""
-    params = {
-        "grids": [promised.grid, entry.grid],
-        "promise": promised.commitment_id,
-        "entry": entry.entry_id,
-    }
-    return bool(connection.scalar(_KEPT_BY_ANOTHER, params))
-
-
-def load_addresses(connection: Connection, codes: set[str | None]) -> dict[str | None, Name]:
-    """Return the names of places by code."""
-    rows = connection.execute(_ADDRESSES, {"codes": [each for each in codes if each is not None]})
-    return {row.code: Name(zh=row.name_zh, en=row.name_en) for row in rows}
-
-
-def load_account_names(connection: Connection, accounts: set[UUID]) -> dict[UUID, str]:
-    """Return the display names of accounts by id."""
-    return {row[0]: row[1] for row in connection.execute(_NAMES, {"ids": list(accounts)})}

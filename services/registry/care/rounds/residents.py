@@ -15,7 +15,7 @@ from contracts.registry.views.people import Relation
 from contracts.registry.views.rounds import Dweller
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.entry import Entry
-from services.registry.care.rounds.repository import find_home
+from services.registry.care.rounds.lookups import find_home
 from services.registry.residents.people import masking, models
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore

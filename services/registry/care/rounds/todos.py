@@ -21,8 +21,10 @@ from contracts.vocabulary import Role
 from services.registry.accounts.staff import list_staffed_communities
 from services.registry.accounts.staff_reads import list_accounts_of_grids, list_open_accounts
 from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds.lookups import load_addresses
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.queries import load_reader
-from services.registry.care.rounds.repository import Commitments, commitments
+from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.staffing import group_present_workers
 from services.registry.places.organisation.repository import list_places_on
 from services.todos import build_todo, get_day_end
@@ -55,7 +57,7 @@ def _find_errands(connection: Connection, principal: Principal, now: datetime) -
         or each.due_on < to_local_day(now)
         or (each.errand and each.errand.is_delivery)
     ]
-    addresses = repository.load_addresses(connection, {each.household for each in found}) if found else {}
+    addresses = load_addresses(connection, {each.household for each in found}) if found else {}
     for each in found:
         address = addresses.get(each.household)
         yield build_todo(

@@ -11,8 +11,9 @@ from chassis.data.unit_of_work import UnitOfWork
 from contracts.changes import Change
 from contracts.intake.erasure import DeletedPerson
 from contracts.registry.events import CareNews
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.news import Newsletter
-from services.registry.care.rounds.repository import Commitments, commitments
+from services.registry.care.rounds.repository import Commitments
 from services.registry.hooks import BuildingTransfer, PersonChange
 
 _LEAVING = frozenset({Change.DEATH, Change.MOVE_AWAY, Change.MOVE_TO_OTHER_COMMUNITY})

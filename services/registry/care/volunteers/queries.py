@@ -23,11 +23,12 @@ from contracts.registry.views.rounds import Dweller
 from contracts.registry.views.volunteers import Certificate, HelpView, MemberView, TeamView, Volunteering
 from contracts.vocabulary import Name, Role
 from services.registry.care.community.authority import require_own_community
-from services.registry.care.rounds import repository as rounds
 from services.registry.care.rounds import residents
 from services.registry.care.rounds.commitment import Commitment
+from services.registry.care.rounds.lookups import load_addresses
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.queries import list_own_grids
-from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
+from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments
 from services.registry.care.volunteers import repository
 from services.registry.care.volunteers.repository import Member, Team
 from services.registry.residents.people.errors import ProofNeeded, UnknownPerson
@@ -52,7 +53,7 @@ def get_volunteering(database: Database, principal: Principal, _query: GetVolunt
         grids = list_own_grids(connection, principal)
         joined = [each.team_id for each in members if each.person_id == principal.account]
         found = Commitments.fetch(connection, _select_tasks(principal.account, grids, joined))
-        addresses = rounds.load_addresses(connection, {each.household or each.grid for each in found})
+        addresses = load_addresses(connection, {each.household or each.grid for each in found})
         named = {one for each in found for one in each.helpers} | {each.person_id for each in members}
         people = residents.list_dwellers(connection, named, today=today)
     tasks = tuple(

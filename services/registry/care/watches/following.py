@@ -19,8 +19,9 @@ from services.registry.care.rounds import relocation, residents, watch
 from services.registry.care.rounds.commitment import Commitment, Home
 from services.registry.care.rounds.following import is_back
 from services.registry.care.rounds.handlers import save
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.news import Newsletter
-from services.registry.care.rounds.repository import Commitments, commitments
+from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.watch_events import report_change, report_end
 from services.registry.care.rounds.watch_participants import list_neighbours
 from services.registry.hooks import BuildingTransfer, PersonChange

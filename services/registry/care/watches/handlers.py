@@ -22,8 +22,9 @@ from services.registry.care.rounds.commitment import Commitment, require_transit
 from services.registry.care.rounds.errors import UnknownCommitment
 from services.registry.care.rounds.handlers import load_home_for_carer, save
 from services.registry.care.rounds.lifecycle import Step
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.news import Newsletter
-from services.registry.care.rounds.repository import Commitments, commitments
+from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.visit_signs import count_response
 from services.registry.care.rounds.watch_events import report_alarm, report_change, report_end, report_sign
 from services.registry.care.rounds.watch_participants import takes_part

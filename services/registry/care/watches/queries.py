@@ -22,10 +22,12 @@ from contracts.registry.queries.rounds import ListWatches, RevealWatchContacts
 from contracts.registry.views.rounds import CommitmentState as State
 from contracts.registry.views.watches import EndedWatch, WatchEnding, Watches, WatchRenewal, WatchView
 from contracts.vocabulary import Name, Role
-from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds import residents
 from services.registry.care.rounds.commitment import Commitment
+from services.registry.care.rounds.lookups import list_grids, load_addresses
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.queries import list_own_grids
-from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
+from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments
 from services.registry.care.rounds.watch import compute_short_absence_end, find_role, get_terms, list_cases
 from services.registry.care.rounds.watch_participants import list_neighbours, takes_part
 from services.registry.care.watches.contacts import reveal_contacts
@@ -46,7 +48,7 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
         grids, any_case = list(list_own_grids(connection, principal)), handles and query.case_id is not None
         own_grids = set(grids)
         if query.case_id is not None and principal.working_community is not None:
-            grids += repository.list_grids(connection, principal.working_community)
+            grids += list_grids(connection, principal.working_community)
         now, account = cell_now(connection), principal.account
         concerns_caller = _concerns_caller(principal, grids)
         found = []
@@ -61,7 +63,7 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
         lately_ended = _select_ended(concerns_caller, household=query.household, now=now)
         recent = [] if query.case_id else Commitments.fetch(connection, lately_ended)
         ended = [each for each in recent if _may_see_ended(connection, each, account, grids)]
-        addresses = repository.load_addresses(connection, {each.household for each in (*found, *ended)})
+        addresses = load_addresses(connection, {each.household for each in (*found, *ended)})
         items = tuple(
             _build_watch_view(
                 connection,

@@ -21,7 +21,8 @@ from contracts.registry.events import WatchRole
 from contracts.registry.views.facts import MAX_CONTACT_NAME_LENGTH
 from contracts.registry.views.watches import WatchContact
 from services.registry.care.rounds.commitment import Commitment
-from services.registry.care.rounds.repository import Commitments, commitments
+from services.registry.care.rounds.models import commitments
+from services.registry.care.rounds.repository import Commitments
 from services.registry.care.rounds.watch import get_terms
 from services.registry.residents.people.caller import parse_phone
 from services.registry.residents.people.errors import InvalidPerson

@@ -17,10 +17,12 @@ from chassis.principal import Principal
 from contracts.registry.views.rounds import CommitmentState as State
 from contracts.todos import Todo, TodoKind
 from contracts.vocabulary import Role
-from services.registry.care.rounds import repository, residents
+from services.registry.care.rounds import residents
 from services.registry.care.rounds.authority import list_worked_grids
+from services.registry.care.rounds.lookups import load_addresses
+from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.queries import list_own_grids
-from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments, commitments
+from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments
 from services.registry.care.rounds.watch import get_terms
 from services.todos import build_todo
 
@@ -41,7 +43,7 @@ def _find(connection: Connection, principal: Principal, _now: datetime) -> Itera
         "worked": list(list_worked_grids(principal)),
     }
     found = Commitments.fetch(connection, _RAISED.params(grids))
-    addresses = repository.load_addresses(connection, {each.household for each in found}) if found else {}
+    addresses = load_addresses(connection, {each.household for each in found}) if found else {}
     for each in found:
         missed_at = get_terms(each).expected_at
         yield build_todo(
