@@ -10,7 +10,7 @@ from contracts.procedures import PROCEDURES, CaseAudience, Procedure, pick_narro
 
 
 class Purpose(StrEnum):
-    """用途: a job for which the system must find one category by itself. At most one in force has each."""
+    """用途: a job for which the system needs exactly one category. Only one current category may have it."""
 
     GAS_LEAK = "gas_leak"  # 燃气泄漏救援
     LIFT_RESCUE = "lift_rescue"  # 电梯困人救援
@@ -41,7 +41,7 @@ OTHER_MATTERS = "S-OTHER"
 
 
 class Flag(StrEnum):
-    """A property that any number of categories may have. Without any, a category is on the safe side."""
+    """A property that any number of categories may have. A category without flags is handled cautiously."""
 
     # Its cases are about things in public places, so the district may put it on the public list.
     PUBLISHABLE = "publishable"
@@ -92,7 +92,7 @@ class Traits(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_indispensable(self) -> bool:
-        """Whether it is for dangers, complaints or applications, which only a person's choice replaces."""
+        """Whether it is for dangers, complaints or applications, and so is never replaced automatically."""
         is_guarded = self.procedure in {Procedure.COMPLAINT, Procedure.APPLICATION}
         return is_guarded or self.serves(*REQUIRED_PURPOSES)
 

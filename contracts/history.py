@@ -136,7 +136,7 @@ class HistoryPart(msgspec.Struct, frozen=True, kw_only=True):
 
     @classmethod
     def of(cls, entries: Iterable[HistoryEntry], wanted: HistoryRange) -> HistoryPart:
-        """Return those of some entries that a page needs."""
+        """Build the part for the `wanted` page from entries in any order."""
         entries = tuple(entries)
         found = cls(
             open=tuple(each for each in entries if each.is_open and wanted.before is None),

@@ -140,6 +140,7 @@ STAND_INS = {Role.DISPATCHER: Role.INSPECTOR, Role.INSPECTOR: Role.DISPATCHER}
 
 @cache
 def _narrow_rules(procedure: Procedure, audience: CaseAudience) -> Rules:
+    """Return an audience's rules of access, combined with a procedure's rules of work."""
     own = PROCEDURES[procedure]
     kept = ("findings", "remedy", "reworks", "may_be_written")
     return replace(AUDIENCES[audience], **{name: getattr(own, name) for name in kept})
@@ -184,7 +185,7 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_nameless(self) -> bool:
-        """Whether even messages to staff may give only the case's number."""
+        """Whether messages about the case, even to staff, may give only its number."""
         return self.confidential or self.is_hidden
 
     @property

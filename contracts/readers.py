@@ -14,7 +14,7 @@ KEYWORD = "x-readers"
 
 
 class Readers(StrEnum):
-    """A circle of readers."""
+    """A group of people who may read a text."""
 
     DEPARTMENT = "department"  # only the writer's own department
     CENTRE = "centre"  # only the district's staff

@@ -181,9 +181,9 @@ class MentionSource(StrEnum):
 
 
 class PlaceMention(msgspec.Struct, frozen=True, kw_only=True):
-    """A found place: a grid, community or street that a report's words name, and that nobody has accepted.
+    """A grid, community or street that a report's text names, and that nobody has confirmed yet.
 
-    The words are the code points of the `source` from `start` up to `end`.
+    `start` and `end` give the position of the name in the `source`, in code points.
     """
 
     code: str

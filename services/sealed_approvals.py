@@ -22,12 +22,12 @@ class Approval(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def encode_approval(approval: Approval | None) -> str:
-    """Encode an approval as JSON whose length tells nothing about it."""
+    """Encode an approval as JSON, padded so that its length reveals nothing."""
     return msgspec.json.encode(approval).ljust(_ENCODED_BYTES).decode()
 
 
 def seal_event(case_id: UUID, approval: Approval | None) -> ApprovalChanged:
-    """Return the event for an application's approval; None if it was corrected, voided or reopened."""
+    """Return the event with an application's encrypted approval. `approval` is None if it no longer holds."""
     sealed = load_shared_vault().seal(encode_approval(approval), _locate(case_id))
     return ApprovalChanged(case_id=case_id, sealed_approval=b64encode(sealed).decode())
 

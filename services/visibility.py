@@ -47,12 +47,12 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
 
     `inherited` lists the dissolved communities whose cases have passed to `community`. `reporter_id` grants
     the cases that this account has reported or supports, `department` those that it handles, and `calls`
-    those that the hotline has taken. Each case's restriction narrows all this by the caller's `roles`.
-    `area` lists the places of a street office, which `oversees` their cases without being their staff.
+    those that the hotline has taken. `area` lists the places whose cases a street office may read; see
+    `oversees`. Each case's restriction narrows all this by the caller's `roles`.
 
-    Somebody else may be using a resident's session. It then opens only the secret cases in `secrets`, or
-    those reported after `secrets_after`. A case is secret if a clerk may not read it or, if she
-    `shares_number`, her family.
+    Somebody else may be using a resident's session. Such a session opens a secret case only if it is in
+    `secrets`, or was reported after `secrets_after`. A case is secret if a clerk may not read it. If the
+    resident `shares_number`, it is secret if the family may not.
     """
 
     district: bool = False
@@ -97,7 +97,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def is_kept_from_session(self, at: AccessScope) -> bool:
-        """Return whether a case is hidden even from its reporter, because the session may not be hers."""
+        """Return whether a case is hidden from its reporter, because somebody else may use the session."""
         is_listed = self.secrets is None or at.case_id in self.secrets
         is_new = self.secrets_after is None or bool(at.reported_at and at.reported_at > self.secrets_after)
         if is_listed and is_new:
@@ -107,7 +107,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
         return at.restriction.confidential or Role.CLERK not in at.restriction.rules.reads
 
     def oversees(self, at: AccessScope) -> bool:
-        """Return whether a street office reads a case for lying in its area. That gives no right to act."""
+        """Return whether a street office may read, but not act on, a case because it lies in its area."""
         return at.community in self.area and at.restriction.is_open_to_street and not at.is_kept_from_street
 
     def sees(self, at: AccessScope) -> bool:
@@ -129,7 +129,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RestrictionColumns(NamedTuple):
-    """How a service's table says what a case's `Restriction` does. `is_hidden` is never NULL."""
+    """The SQL expressions for a case's `Restriction` in a service's table. `is_hidden` is never NULL."""
 
     is_hidden: Condition
     is_rescue: Condition
@@ -140,9 +140,13 @@ class RestrictionColumns(NamedTuple):
 def is_not_hidden_from(
     visibility: Visibility, case: RestrictionColumns, *, is_call: Condition, is_handler: Condition
 ) -> Condition:
-    """Return the SQL for what `Visibility.sees` and `Restriction.excludes` say of hidden cases."""
+    """Return the condition that a case is not hidden from the caller.
+
+    `Visibility.sees` and `Restriction.excludes` have the same rule in Python.
+    """
     own, department = visibility.narrow_to(_SEES_HIDDEN), visibility.department
-    as_staff = sa.true() if own.district else is_call if own.calls else sa.false()
+    as_hotline = is_call if own.calls else sa.false()
+    as_staff = sa.true() if own.district else as_hotline
     is_accused = sa.or_(
         is_one_of(case.accused_role, (each for each in Role if each in visibility.roles)),
         sa.false() if department is None else equals(case.accused_department, department),

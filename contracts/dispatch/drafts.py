@@ -34,7 +34,7 @@ class PassingRefusal(StrEnum):
 
 
 class PassingTerms(msgspec.Struct, frozen=True, kw_only=True):
-    """Where a street can pass an order, and when the answer would be due.
+    """The communities to which a street can pass an order, and when their answer would be due.
 
     The gateway adds the `communities` that lie in the `streets`. `vacant` places have no account that handles
     orders. `refusal` says why the order cannot be passed down, if it cannot.
@@ -55,7 +55,7 @@ class GetPassingTerms(DispatchQuery[PassingTerms]):
 
 
 class ApproveDraft(OrderCommand):
-    """审核通过: complete your unit's part with the draft `result_id`, or with `text` as its words."""
+    """审核通过: approve the draft `result_id`, which completes your unit's part. `text` rewords it."""
 
     method: ClassVar[str] = "approve_draft"
     result_id: UUID

@@ -274,7 +274,7 @@ class WorkOrderPassedDown(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderDrafted(WorkOrderEvent, frozen=True, kw_only=True):
-    """提交审核: an answer waits for the `approvers` of `party` or, if there are none, for its staff."""
+    """提交审核: a draft of the unit `party` waits for review by the `approvers`, or else by any staff."""
 
     type: ClassVar[str] = "dispatch.work_order.drafted.v1"
     party: str
@@ -282,7 +282,7 @@ class WorkOrderDrafted(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderDraftSentBack(WorkOrderEvent, frozen=True, kw_only=True):
-    """退回重办: the answer has to be written again, by the colleague `to` or else by `passed_to`."""
+    """退回重办: a draft was sent back to the colleague `to`, or else to the community `passed_to`."""
 
     type: ClassVar[str] = "dispatch.work_order.draft_sent_back.v1"
     to: UUID | None = None

@@ -98,7 +98,7 @@ class OrderOutcome(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ListOrderOutcomes(DispatchQuery[dict[UUID, OrderOutcome]]):
-    """The outcomes of those of these orders that the caller may see."""
+    """The outcomes of the given orders. Orders that the caller may not see are left out."""
 
     method: ClassVar[str] = "order_outcomes"
     order_ids: tuple[UUID, ...]

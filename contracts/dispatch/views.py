@@ -191,9 +191,9 @@ class PassingView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DraftView(msgspec.Struct, frozen=True, kw_only=True):
-    """An answer that waits for its unit's review or, with a `reason`, was sent back.
+    """A draft answer. It waits for review, or was sent back if it has a `reason`.
 
-    The account `by` wrote it, for the `community` that the order was passed down to, if any.
+    `by` is its author. `community` is set if a community wrote it for a street.
     """
 
     result_id: UUID

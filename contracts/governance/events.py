@@ -205,7 +205,10 @@ class VoteNotCounted(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OnlineBallotsDestroyed(msgspec.Struct, frozen=True, kw_only=True):
-    """Too few voted online beside ballot boxes. `persons` are those ballots' electors and their proxies."""
+    """A vote's online ballots were destroyed, because they were too few to stay secret.
+
+    `persons` are the electors of those ballots, and their proxies.
+    """
 
     type: ClassVar[str] = "governance.vote.online_ballots_destroyed.v1"
     vote_id: UUID
@@ -361,9 +364,10 @@ class NamingMatter(StrEnum):
 
 
 class NamedPersonChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody whom an open matter names has died or left, or `is_back`. Only the matter's page says who.
+    """Somebody who is named in an open matter has died or left, or `is_back`.
 
-    The staff who run the matter are to be told, and so are `persons`.
+    The event does not say who; the matter's page does. The staff who run the matter are to be told, and so
+    are `persons`.
     """
 
     type: ClassVar[str] = "governance.departure.noticed.v1"

@@ -31,7 +31,7 @@ class ListApplications(IntakeQuery[ApplicationList]):
 
 
 class ListMovedApplicants(IntakeQuery[tuple[UUID, ...]]):
-    """The applicants whose applications lack the address to which they have moved."""
+    """The applicants who have moved, and whose applications do not have the new address yet."""
 
     method: ClassVar[str] = "moved_applicants"
 

@@ -7,7 +7,7 @@ import msgspec
 
 
 class ApprovalChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """The approval that an application now stands for, or that it has none, encrypted for registry."""
+    """An application's approval was given, changed or removed. It is encrypted for registry."""
 
     type: ClassVar[str] = "intake.approval.changed.v1"
     case_id: UUID

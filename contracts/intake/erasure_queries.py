@@ -66,9 +66,10 @@ class FinishErasure(IntakeQuery[None], WritingQuery[None]):
 
 
 class ClaimFilesToStrip(IntakeQuery[tuple[UUID, ...]], WritingQuery[tuple[UUID, ...]]):
-    """Some files of confidential or anonymous reports whose originals must lose their position and device.
+    """Claim the next files from which the position and device must be removed.
 
-    A file is handed out again later, until it is named as `stripped`.
+    They belong to confidential or anonymous reports. A file is handed out again later, until the caller lists
+    it in `stripped`.
     """
 
     method: ClassVar[str] = "claim_files_to_strip"

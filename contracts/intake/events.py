@@ -371,7 +371,7 @@ class CaseReminded(OpenCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseCityDeadlineChanged(OpenCaseEvent, frozen=True, kw_only=True):
-    """The city's 12345 platform waits for this case until `city_due_at`; None if it has no deadline now."""
+    """The city's 12345 platform has changed its deadline for a case; None means no deadline."""
 
     type: ClassVar[str] = "intake.case.city_deadline_changed.v1"
     city_due_at: datetime | None
@@ -577,7 +577,7 @@ class CaseResumed(AcceptedCaseEvent, frozen=True, kw_only=True):
 
 
 class CaseHandlingChanged(AcceptedCaseEvent, frozen=True, kw_only=True):
-    """更改办理方式: the `lead` now answers in writing, or on site, as `written` says."""
+    """更改办理方式: the case is now answered in writing if `written` is true, and otherwise on site."""
 
     type: ClassVar[str] = "intake.case.handling_changed.v1"
     lead: str | None
@@ -714,7 +714,7 @@ ALL = (
 
 
 class AlarmJoined(msgspec.Struct, frozen=True, kw_only=True):
-    """A watch's missed check-in was added to its open case `case_id`, so no case has the id `unused_id`."""
+    """A missed check-in was added to the open case `case_id`; the id `unused_id` was not needed."""
 
     type: ClassVar[str] = "intake.alarm.joined.v1"
     commitment_id: UUID
@@ -723,7 +723,7 @@ class AlarmJoined(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CaseAmended(msgspec.Struct, frozen=True, kw_only=True):
-    """A case has a note or a step that no service acts on, so the open pages of its readers refresh."""
+    """A case has changed in a way that only matters to open pages, which should refresh."""
 
     type: ClassVar[str] = "intake.record.amended.v1"
     case_id: UUID

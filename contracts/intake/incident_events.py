@@ -85,5 +85,5 @@ class HelpRequested(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def derive_door_id(case_id: UUID, household: str) -> UUID:
-    """Return an id by which registry recognises a report's household, whose code would spell out the flat."""
+    """Return an opaque id for a report's household, because the household's code reveals the flat."""
     return uuid5(case_id, household)

@@ -49,9 +49,9 @@ class SheetFault(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RewordedTicket(msgspec.Struct, frozen=True, kw_only=True):
-    """A known ticket whose row has a new sentence in its `text` or a new `address`, and its case.
+    """A known ticket whose row has new sentences in its `text`, or a new `address`.
 
-    What is new `is_added` to the case, unless that has ended.
+    `is_added` is true if they are added to the case, and false if the case has ended.
     """
 
     row: int
@@ -82,7 +82,11 @@ class RescheduledTicket(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowWords(msgspec.Struct, frozen=True, kw_only=True):
-    """A row's number and text, and the `base` of a number with a suffix, which may name a return."""
+    """The ticket number and text of a row.
+
+    `base` is the number without its suffix, if it has one. `names_return` is true if the suffix says that the
+    city has returned the ticket.
+    """
 
     number: str
     text: str
@@ -92,7 +96,10 @@ class RowWords(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowMatch(msgspec.Struct, frozen=True, kw_only=True):
-    """The case under a row's number, or under its base if it `has_suffix` as a return."""
+    """The existing case that a row matches, if any.
+
+    `has_suffix` is true if the row is a returned ticket, and was matched by its number without the suffix.
+    """
 
     case_id: UUID | None = None
     has_suffix: bool = False
@@ -109,10 +116,11 @@ class MatchRows(IntakeQuery[list[RowMatch]]):
 
 
 class RowOutline(msgspec.Struct, frozen=True, kw_only=True):
-    """What the rules that compare rows need of each. `quoted` may be the numbers of other tickets.
+    """The facts about a row that are needed to compare it with the other rows of its file.
 
-    `with_danger` is the match of the text with the row's dangers added. Their digests depend on whether the
-    row owns its number.
+    `quoted` are numbers in its text that may be those of other tickets. `with_danger` is the row's match once
+    its dangers are added to its text. The digests of those dangers are `own_digests` if the row is accepted
+    for its ticket number, and `stray_digests` if it is not.
     """
 
     row: int
@@ -129,7 +137,10 @@ class RowOutline(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlannedRow(msgspec.Struct, frozen=True, kw_only=True):
-    """A row to send as a ticket or a danger. `owner` is the row that counts for its number, if any."""
+    """A row to send as a ticket or as a danger.
+
+    `owner` is the row that was accepted for this ticket number, if any.
+    """
 
     row: int
     number: str
@@ -140,9 +151,11 @@ class PlannedRow(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ImportPlan(msgspec.Struct, frozen=True, kw_only=True):
-    """The rows that are `accepted` as tickets, those of them that are `known`, and the `entries` in order.
+    """What to do with the rows of a file, which are given by their row numbers.
 
-    A row is `superseded` if another one returns its ticket. `renumbered` has right numbers by wrong ones.
+    `accepted` are the rows that count as tickets, and `known` those of them that already have a case. A row
+    is `superseded` if another row reports that its ticket was returned. `renumbered` maps wrong ticket
+    numbers to the right ones. `entries` are the rows to send, in order.
     """
 
     accepted: tuple[int, ...]
@@ -162,7 +175,7 @@ class PlanImport(IntakeQuery[ImportPlan]):
 
 
 class ReturnRow(msgspec.Struct, frozen=True, kw_only=True):
-    """The return that a row tells of. `number` is the row's own, with any suffix."""
+    """A row's notice that the city has returned a ticket. `number` is as in the row, with any suffix."""
 
     number: str
     reason: str
@@ -186,7 +199,7 @@ class RowContent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TicketChange(msgspec.Struct, kw_only=True):
-    """The commands by which a row changes its ticket, and what the report says of them."""
+    """The commands that apply a row to its ticket, and the matching entries of the import's report."""
 
     row: int
     updating: commands.UpdateTicket | None = None
@@ -201,7 +214,7 @@ class TicketChange(msgspec.Struct, kw_only=True):
 
 
 class PlanChanges(IntakeQuery[list[TicketChange]]):
-    """The changes in known tickets, and the returns of new ones. The commands' ids derive from `key`."""
+    """The changes that rows make to their tickets. The ids of the commands are derived from `key`."""
 
     method: ClassVar[str] = "plan_ticket_changes"
     key: UUID

@@ -31,7 +31,9 @@ def add_title(title: str, body: str) -> str:
     """Return the text of a report with a title. The title is cut if the whole would be too long."""
     room = max(0, MAX_TEXT_LENGTH - len(f"{TITLE_LABEL}\n{body}"))
     line = " ".join(title.split())[:room]
-    return f"{TITLE_LABEL}{line}\n{body}" if line and body and line != body else body or line
+    if line and body and line != body:
+        return f"{TITLE_LABEL}{line}\n{body}"
+    return body or line
 
 
 def split_title(text: str) -> tuple[str, str]:

@@ -122,10 +122,11 @@ class LocalStaffChanged(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class VacanciesChanged(msgspec.Struct, frozen=True, kw_only=True):
-    """All posts that nobody holds now. A case's place has none of the posts of the levels below it.
+    """All posts that nobody holds now.
 
-    The `grids` have no worker, and the `windows` no clerk. The `units` are the departments and places in
-    which no account handles orders. `roles` are the vacant ones of the guidance centre.
+    `grids` are the places without a grid worker, and `windows` those without a clerk; both include the places
+    that are too wide to have one. `units` are the departments and places in which no account handles orders.
+    `roles` are the vacant roles of the guidance centre.
     """
 
     type: ClassVar[str] = "registry.vacancies.changed.v1"

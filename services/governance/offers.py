@@ -14,7 +14,7 @@ def _name_lack(refusal: Refusal) -> DecisionLack:
 def build_action(
     step: str, refusals: Sequence[Refusal], describe: Callable[[Refusal], DecisionLack] = _name_lack
 ) -> DecisionAction:
-    """Return a step with the time that it has to wait for, and its other unmet conditions."""
+    """Return an action with the earliest time at which it is allowed, and its other unmet conditions."""
     times = [each.fields.get("not_before") for each in refusals]
     return DecisionAction(
         step=step,

@@ -25,7 +25,7 @@ _ONLINE = sa.text("SELECT count(*) FROM participation WHERE vote_id = :vote_id A
 
 
 def void_unless_whole(database: Database, vote_id: UUID) -> None:
-    """Void a vote that lacks ballots, without first taking the timed steps that have become due."""
+    """Void a vote that has lost ballots. Timed steps that are due are not taken first."""
     with database.writing(Context.for_system()) as uow:
         vote = uow.store(Votes).get(vote_id)
         step = None if vote is None else results.void_for_lost_ballots(vote, now=uow.now)

@@ -25,13 +25,17 @@ _PATIENCE_S = 600
 
 
 def repeat_marks(database: Database, marks: Mapping[UUID, str]) -> int:
-    """Mark the cases that lack their mark, in the name of the role that set it; return their number."""
+    """Mark cases as confidential again where a restore has lost the mark; return their number.
+
+    `marks` has the role that set each mark.
+    """
     with database.reading() as connection:
         found = CaseStore.find(connection, marks.keys())
     undone = [
         case.case_id
         for case in found.values()
-        if not case.confidential or (marks[case.case_id] == By.REPORTER != case.confidential_by)
+        if not case.confidential
+        or (marks[case.case_id] == By.REPORTER and case.confidential_by != By.REPORTER)
     ]
     for case_id in undone:
         with database.writing(Context.for_system()) as uow:

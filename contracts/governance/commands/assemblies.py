@@ -148,10 +148,11 @@ class MemberVotes(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fiel
 class RecordAppraisal(AssemblyCommand):
     """民主评议: record or correct the appraisal of every member of the committee. All versions are public.
 
-    A supervisor may send this command for 30 days after the assembly, and the district at any time. A member
-    fails if more than half of those present vote `incompetent`; a second failure in a row ends their office
-    once a second person confirms it. Until they have sent it, the community's staff may too; their entry is
-    published, and does not count.
+    A supervisor may send this command for 30 days after the assembly, and the district at any time. Until one
+    of them has, the community's staff may send it too; their entry is published, but does not count.
+
+    A member fails if more than half of those present vote `incompetent`. A second failure in a row ends their
+    office, once a second person confirms it.
     """
 
     method: ClassVar[str] = "record_appraisal"

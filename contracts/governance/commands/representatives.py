@@ -39,7 +39,7 @@ class RemoveRepresentative(RegisterCommand):
 
 
 class DecideRemovals(RegisterCommand):
-    """确认移出: confirm the removals that somebody else has recorded, or else keep these members."""
+    """确认移出: confirm or reject removals from the register that somebody else has recorded."""
 
     method: ClassVar[str] = "decide_removals"
     person_ids: Annotated[tuple[UUID, ...], limited(minItems=1, maxItems=500)]

@@ -113,7 +113,7 @@ class CivicSummary(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def format_money(funds: Sequence[FundStatement]) -> dict[str, str]:
-    """Return the amounts that a report prints, in yuan. A posted report that has others needs correcting."""
+    """Return the amounts of money that a report prints, formatted in yuan."""
     transferred = sum(each.transferred_fen for each in funds)
     amounts_fen = {
         "opening": sum(each.opening_fen for each in funds),

@@ -18,7 +18,7 @@ class NamedAs(StrEnum):
 
 
 class DepartedPerson(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody about whom the organisers have to decide, under the name that was published."""
+    """A person named in a vote or an election who has died or left. `name` is the published one."""
 
     name: str
     named_as: NamedAs

@@ -36,9 +36,10 @@ OFFERED_WEIGHTS = Weights(response=10, on_time=20, resolution=35, overall_satisf
 
 
 class Results(msgspec.Struct, frozen=True, kw_only=True):
-    """Valid cases (a unit's 承办量), with 响应率, 按期办结率, 解决率 and 满意率.
+    """The number of valid cases (承办量) and the four rates: 响应率, 按期办结率, 解决率 and 满意率.
 
-    Each field's name is the filter `figure`. `counts=true` leaves a rate's numerator, and `false` the others.
+    To list the cases behind a field, pass its name as the filter `figure`. Add `counts=true` for the cases in
+    a rate's numerator, or `counts=false` for the others.
     """
 
     reported: int
@@ -49,7 +50,10 @@ class Results(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ComparedPeriod(msgspec.Struct, frozen=True, kw_only=True):
-    """The district's results in an earlier period, which is cut short if the bulletin's has not ended."""
+    """The district's results in an earlier period.
+
+    If the bulletin's period has not ended, this one is cut to the same number of days.
+    """
 
     since: date
     until: date
@@ -57,7 +61,7 @@ class ComparedPeriod(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Volume(msgspec.Struct, frozen=True, kw_only=True):
-    """What became of the reports. With `reported` of the district's results, three sums hold.
+    """What became of the reports. In these sums, "reported" is the district's number of valid cases.
 
     - `received` = `merged` + `cancelled` + reported
     - reported = `assigned` + `spot` + `other`: led by a unit of the tables, settled on the spot, or neither
@@ -103,10 +107,11 @@ class LabelCount(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class GroupVolume(msgspec.Struct, frozen=True, kw_only=True):
-    """The valid cases of a category or a community, and those of the period before.
+    """The valid cases of a category or a community, in this period and in the one before.
 
-    `households` are the different homes that reported, merged reports included; they do not add up.
-    The rest are the unclassified cases, or the confidential ones, which count for no place.
+    `households` counts distinct homes, including those of merged reports, so it cannot be summed over groups.
+    One last group holds the unclassified cases, or the confidential ones, which count for no place.
+
     Filters: `figure=reported`, `scope=category` or `community`, and `group`.
     """
 
@@ -119,7 +124,7 @@ class GroupVolume(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class CaseNumber(msgspec.Struct, frozen=True, kw_only=True):
-    """A case that is no private matter. A frozen bulletin drops it if it becomes one."""
+    """The id and number of a case. A case that becomes private is removed even from a frozen bulletin."""
 
     case_id: UUID
     number: str
@@ -173,8 +178,10 @@ class UnitGroup(StrEnum):
 class AssessedUnit(msgspec.Struct, frozen=True, kw_only=True):
     """How a department, a street office or a community did with the cases that it leads.
 
-    `score` has two places, such as `97.80`. It and `rank` are null without weights, for a village, and if the
-    unit has too `few` cases. Filters: `scope=unit`, `group` = `code`, and those of `Results`.
+    `score` has two decimals, such as `97.80`. `score` and `rank` are null if the district has no weights, if
+    the unit is a village, or if it has too `few` cases.
+
+    Filters: `scope=unit`, `group` = `code`, and those of `Results`.
     """
 
     code: str
@@ -196,9 +203,9 @@ class UnitTable(msgspec.Struct, frozen=True, kw_only=True):
 class Units(msgspec.Struct, frozen=True, kw_only=True):
     """The table of units. The three groups and the `rest` (`scope=unit`, `group=-`) add up to `total`.
 
-    The rest has no lead, or must not name it. `total` equals the district's results, except in `on_time`:
-    a unit that lost a case after missing its limit keeps that miss, and the next is judged by its own limit.
-    So the denominator is higher than the district's by `timed_again`.
+    `rest` counts the cases that have no lead, or whose lead must not be named. `total` equals the district's
+    results, except in `on_time`. If a case moves to another unit after its limit was missed, it counts for
+    both units, so the denominator is higher than the district's by `timed_again`.
     """
 
     bureaus: UnitTable
@@ -292,7 +299,10 @@ class Bulletin(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnResults(msgspec.Struct, frozen=True, kw_only=True):
-    """A unit's own row of a bulletin, or null if it led no case; `ranked` units of its group have a rank."""
+    """A unit's own row of a bulletin.
+
+    `row` is null if the unit led no case. `ranked` is the number of units in its group that have a rank.
+    """
 
     since: date
     until: date

@@ -116,7 +116,7 @@ class IncidentProposal(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HeldOutage(msgspec.Struct, frozen=True, kw_only=True):
-    """A `planned` outage that has not begun at its time, because a like incident is `running` in its area."""
+    """A `planned` outage that has not begun on time, because a similar incident is `running` there."""
 
     planned: PublicIncident
     running: PublicIncident

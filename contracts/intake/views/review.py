@@ -28,7 +28,7 @@ class MedianTime(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class WayFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """How the cases did that a street office leads, or that a community leads itself."""
+    """The figures of the cases that were handled in one way: through a street, or by a community directly."""
 
     way: Way
     reported: int

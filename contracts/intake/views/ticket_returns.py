@@ -28,9 +28,9 @@ class ReturnOutcome(StrEnum):
 class ReturnNotice(msgspec.Struct, frozen=True, kw_only=True):
     """What a row says of a return, apart from its reason.
 
-    `marks` tell it from other returns of the ticket: the name and a short hash of each of its reason, time,
-    count and number. `is_explicit` is false if the row could also mean that the district has sent the ticket
-    back.
+    `marks` distinguish it from other returns of the ticket. There is one each for its reason, time, count and
+    number: the field's name and a short hash. `is_explicit` is false if the row could also mean that the
+    district has sent the ticket back.
     """
 
     marks: tuple[str, ...]
@@ -58,15 +58,15 @@ class ReturnStanding(msgspec.Struct, frozen=True, kw_only=True):
         return due_at is not None and (self.latest_due_at is None or due_at > self.latest_due_at)
 
     def is_unclear(self, notice: ReturnNotice) -> bool:
-        """Return whether a notice is taken for the district's own return, though it says something new."""
+        """Return whether a notice would be a new return if it clearly came from the city."""
         as_explicit = msgspec.structs.replace(notice, is_explicit=True)
         return bool(notice.marks) and not self.is_new(notice) and self.is_new(as_explicit)
 
     def is_new(self, notice: ReturnNotice) -> bool:
-        """Return whether a notice is a further return. Cities leave their marks in all later files.
+        """Return whether a notice is a new return, rather than an old one that a later file repeats.
 
-        A return whose count is known is the same, whatever else has changed. If its time is known, a later
-        deadline is an extension.
+        A notice with a known count is old, whatever else has changed. If its time is known, a later deadline
+        is only an extension.
         """
         is_postponed = self.is_postponed(notice.due_at)
         if self.outcome is ReturnOutcome.RESTORED and not (notice.is_explicit or is_postponed):

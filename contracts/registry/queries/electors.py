@@ -64,10 +64,10 @@ class FindEntitlementsAt(RegistryQuery[tuple[tuple[UUID, ...], ...]]):
 
 
 class NameEntitlements(RegistryWritingQuery[dict[UUID, EntitlementOwner]]):
-    """Whose the caller's entitlements are. Access is logged once per giver and day.
+    """The owners of the entitlements that the caller can use. Access is logged once per giver and day.
 
-    `givers` has those whose mandates the caller holds, by entitlement, and nobody for the caller's own. Only
-    governance knows them, so no route may take them from a request.
+    `givers` maps each entitlement to those who gave the caller a mandate for it; for the caller's own, it is
+    empty. Only governance knows the givers, so no route may take them from a request.
     """
 
     method: ClassVar[str] = "name_entitlements"

@@ -60,7 +60,7 @@ class FoundElectors(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class EntitlementOwner(msgspec.Struct, frozen=True, kw_only=True):
-    """Whose an entitlement is: its flats, and the `names` of those who gave the caller a mandate for it."""
+    """The flats of an entitlement, and the `names` of those who gave the caller a mandate for it."""
 
     names: tuple[str, ...]
     addresses: tuple[Name, ...]

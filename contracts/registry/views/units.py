@@ -29,12 +29,13 @@ class SkipReason(StrEnum):
 
 
 class UnitRow(msgspec.Struct, frozen=True, kw_only=True):
-    """A unit with the numbers of its `rows`, the names `written` there, and the name that it gets.
+    """A unit in an imported list: its `rows`, the names `written` there, and the name that it gets.
 
-    `same_as` is the name so far of the department that it is taken for. A street office has a `supervisor`,
-    and a number of `places`. `other_names` are quite different names that its number has in the list.
-    A match that is only a guess has the department's code in `guessed`. A community's row has the name of
-    the `community`, if that is on record.
+    `same_as` is the present name of the department that it matches. If the match is only a guess, `guessed`
+    has that department's code. `other_names` are quite different names that the list has for its number.
+
+    A street office has a `supervisor`, and a count of `places`. A community's row has the name of the
+    `community`, if that is on record.
     """
 
     rows: tuple[int, ...]
@@ -52,10 +53,11 @@ class UnitRow(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnlistedDepartment(msgspec.Struct, frozen=True, kw_only=True):
-    """A department that no unit of a list is taken for, unless the operator has `chosen` one.
+    """An existing department that matches no unit of the list.
 
-    It leads so many `categories`, and the rescue in these `dangers`. A unit is given by its first row.
-    The `likely` one is only a proposal, and changes nothing until it is chosen.
+    `categories` counts those that it leads, and `dangers` are those for which it is the rescuer. `chosen` is
+    the unit that the operator has matched it with, and `likely` a proposal that has no effect. Both give a
+    unit by its first row.
     """
 
     code: str
@@ -67,6 +69,6 @@ class UnlistedDepartment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class UnitChoices(msgspec.Struct, frozen=True, kw_only=True):
-    """`same` has, by a department's code, a row of the unit that it is, or null if the list lacks it."""
+    """The operator's matches. `same` maps a department's code to its row, or to null if the list lacks it."""
 
     same: dict[str, int | None] = {}

@@ -109,11 +109,14 @@ def sign_by(urgency: Urgency, clock: Clock) -> datetime:
 def compute_answer_time(due_at: datetime, clock: Clock) -> datetime:
     """Return when a community has to answer a street whose own answer is due at `due_at`.
 
-    That is one working day earlier. If that has passed, it is the street's own time, or four working hours.
+    That is one working day earlier. If that time has passed, it is `due_at`; if that has passed too, it is
+    four working hours from now.
     """
     calendar = clock.calendar
     earlier = calendar.find_moment(calendar.measure_work_until(due_at) - calendar.hours.length)
-    return next((at for at in (earlier, due_at) if at > clock.now), sign_by(Urgency.NORMAL, clock))
+    if earlier > clock.now:
+        return earlier
+    return due_at if due_at > clock.now else sign_by(Urgency.NORMAL, clock)
 
 
 def compute_review_time(day: date, calendar: Calendar) -> datetime:

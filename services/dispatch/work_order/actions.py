@@ -45,7 +45,7 @@ def list_actions(
 ) -> tuple[OrderAction, ...]:
     """Return the steps available to the caller, in table order.
 
-    A draft is written with the form of a completion, so it is offered as that.
+    Submitting a draft is listed as the step that completes the order, because both use the same form.
     """
     order = found.order
     completion = Step.COMPLETE if find_answering_party(principal, order) == order.lead else Step.COMPLETE_PART

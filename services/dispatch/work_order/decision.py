@@ -148,14 +148,14 @@ def renew_deadlines(
 
 
 def compute_passed_due(order: WorkOrder, due_at: datetime, clock: Clock) -> datetime:
-    """Return a community's due time, from the street's or from the city's if that is earlier."""
+    """Return when a community must answer, given the street's due time and the city's, if any."""
     return compute_answer_time(min(due_at, order.city_due_at or due_at), clock)
 
 
 def renew_passing(
     passing: Passing | None, order: WorkOrder, due_at: datetime, clock: Clock
 ) -> Passing | None:
-    """Return a passing with the due time that follows from the street's."""
+    """Return `passing` with the community's due time recomputed from the street's `due_at`."""
     return passing and msgspec.structs.replace(passing, answer_by=compute_passed_due(order, due_at, clock))
 
 

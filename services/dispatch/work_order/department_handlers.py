@@ -126,13 +126,10 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
     """
     found = uow.store(Orders).get(command.order_id)
     is_for_lead = found is not None and find_answering_party(uow.principal, found) == found.lead
-    if (
-        found
-        and is_for_lead
-        and not command.concluded
-        and (drafted := _draft_if_reviewed(command, found, uow))
-    ):
-        return drafted
+    if found and is_for_lead and not command.concluded:
+        drafted = _draft_if_reviewed(command, found, uow)
+        if drafted is not None:
+            return drafted
     order, move = load_for_step(command, Step.COMPLETE, uow)
     check_lead_may_complete(order, uow, concluded=command.concluded is True)
     outcome = handling.complete(
@@ -179,7 +176,10 @@ def _require_answering_party(order: WorkOrder | None, principal: Principal) -> t
 
 
 def check_lead_may_complete(order: WorkOrder, uow: UnitOfWork, *, concluded: bool = False) -> None:
-    """Check what the order's table does not know of its case. Raises: OwnAnswer, PersonAbsent."""
+    """Refuse a completion if the lead is recused or the person concerned is absent.
+
+    Raises: OwnAnswer, PersonAbsent.
+    """
     if order.is_running and order.restriction.recuses(order.lead):
         raise OwnAnswer
     if order.is_running and not concluded:

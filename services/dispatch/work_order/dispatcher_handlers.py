@@ -130,7 +130,7 @@ def excuse_part(command: ExcusePart, uow: UnitOfWork) -> OrderReceipt:
 def answer_for_unit(command: AnswerForUnit, uow: UnitOfWork) -> OrderReceipt:
     """代录答复: sign for an order and complete it in its lead's name. The dispatcher counts as a worker."""
     order, move = load_for_step(command, Step.ANSWER_FOR_UNIT, uow)
-    told = HandInResult(
+    hand_in = HandInResult(
         command_id=command.command_id,
         result_id=uuid5(command.command_id, "result"),
         order_id=order.id,
@@ -138,7 +138,7 @@ def answer_for_unit(command: AnswerForUnit, uow: UnitOfWork) -> OrderReceipt:
         contact=command.contact,
         evidence=command.evidence,
     )
-    answer = result.hand_in(told, department=order.lead, by=uow.principal.account, now=uow.now)
+    answer = result.hand_in(hand_in, department=order.lead, by=uow.principal.account, now=uow.now)
     check_step(
         order,
         Step.ANSWER_FOR_UNIT,

@@ -50,7 +50,8 @@ def approve(command: commands.ApproveDraft, uow: UnitOfWork) -> OrderReceipt:
     add_timeline_entry(
         order, uow, move, detail={"party": move.by.department, "edited": str(is_edited).lower()}
     )
-    completion = (CompleteOrder if move.by.department == order.lead else CompletePart)(
+    completion_type = CompleteOrder if move.by.department == order.lead else CompletePart
+    completion = completion_type(
         command_id=command.command_id, order_id=order.id, result_id=approved.id, result_sha256=approved.sha256
     )
     if isinstance(completion, CompletePart):

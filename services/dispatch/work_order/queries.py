@@ -240,7 +240,7 @@ def _choose_assignee_to_list(principal: Principal, query: ListOrders, department
 
 
 def _is_for_community(principal: Principal, query: ListOrders) -> bool:
-    """Return whether the list is kept to the work of the caller's community. Raises: Forbidden."""
+    """Return whether the caller may list only the orders of their community. Raises: Forbidden."""
     own = None if principal.has(*SEES_DISTRICT) else principal.working_community
     if own is not None and query.community not in (None, own):
         raise Forbidden("a department can only list its own orders")

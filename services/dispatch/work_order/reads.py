@@ -269,7 +269,7 @@ def select_visible(reader: Principal, department: str | None = None, *, drills: 
 
 
 def is_work_of(reader: Principal, order: sa.FromClause, part: sa.FromClause) -> Condition:
-    """Build the condition that a part is that of the reader's unit, or was passed down to her community."""
+    """Build the condition that a part belongs to the reader's unit, or was passed down to their community."""
     is_own = part.c.department == reader.department
     if reader.working_community is None:
         return is_own

@@ -81,7 +81,10 @@ def _select_parts(kind: TodoKind, orders: sa.Subquery) -> Query:
 
 
 def _select_own(principal: Principal) -> Iterator[Query]:
-    """Select a unit's orders. A street keeps those that it has passed down; a draft is for its approvers."""
+    """Select the to-dos for the orders of the caller's unit.
+
+    A street also sees the orders that it has passed down. Only approvers see an order whose draft waits.
+    """
     if (department := principal.department) is None:
         return
     orders = reads.select_visible(principal, department, drills=department == SANDBOX)
@@ -108,14 +111,14 @@ def _select_own(principal: Principal) -> Iterator[Query]:
 
 
 def _may_approve(principal: Principal, orders: sa.Subquery) -> Expression:
-    """Return the opposite of `needs_approval` for a member of the order's unit."""
+    """Build the condition that the caller may approve drafts: the opposite of `needs_approval`."""
     approvers = select_approvers(require_unit(principal))
     is_emergency = orders.c.danger | (orders.c.urgency == inline(Urgency.URGENT))
     return is_emergency | ~approvers.exists() | sa.literal(principal.account, sa.Uuid).in_(approvers)
 
 
 def _select_to_decide(principal: Principal) -> sa.Subquery:
-    """Select the orders on which the caller decides: as a dispatcher, or in place of accused ones."""
+    """Select all visible orders for a dispatcher; for anybody else, those that accuse the dispatchers."""
     orders = reads.select_visible(principal)
     if principal.has(Role.DISPATCHER):
         return orders

@@ -31,6 +31,6 @@ def is_unattended(code: Expression, community: Expression) -> Condition:
 
 
 def has_unattended_lead(order: WorkOrder, uow: UnitOfWork) -> bool:
-    """Return whether nobody can answer an order for its lead."""
+    """Return whether an order's lead has neither an account nor software with which to answer."""
     lead, community = (sa.literal(each, sa.Text) for each in (order.lead, order.community))
     return bool(uow.connection.scalar(sa.select(is_unattended(lead, community))))

@@ -59,7 +59,7 @@ def may_see(principal: Principal, found: OrderDetails) -> bool:
 
 
 def may_follow(principal: Principal, found: OrderDetails) -> bool:
-    """Return whether the caller may see an order as part of its case, as a street office may in its area."""
+    """Return whether the caller may see an order, or works for the street office of its area."""
     return may_see(principal, found) or _oversees(principal, found)
 
 
@@ -144,21 +144,24 @@ def filter_history(
     petitioner must be told why her answer is put off (信访工作条例 34), so she reads a granted request.
     """
     own = find_own_party(principal, order)
-    is_inside = own == order.lead or principal.has(*SEES_DISTRICT)
+    reads_all = own == order.lead or principal.has(*SEES_DISTRICT)
     is_staff = principal.has(*SEES_COMMUNITY, Role.GRID_WORKER) and not order.restriction.confidential
     is_centre = principal.has(Role.DISPATCHER, Role.ARCHIVIST, Role.INSPECTOR)
-    entries, shown = list(entries), []
-    readers = _RESULTS | ({Step.ASK_EXTENSION: Readers.REPORTER} if _is_put_off(order, entries) else {})
+    entries = list(entries)
+    shown = []
+    readers = dict(_RESULTS)
+    if _is_put_off(order, entries):
+        readers[Step.ASK_EXTENSION] = Readers.REPORTER
     for entry in entries:
         if entry.step in _INTERNAL:
-            is_named = is_passed_to(principal, order) and principal.works_for(
+            is_for_own_community = is_passed_to(principal, order) and principal.works_for(
                 entry.detail.get("community", "")
             )
-            if entry.department == own or is_named:
+            if entry.department == own or is_for_own_community:
                 shown.append(entry)
             continue
         circles = AS_HANDLER if is_staff else AS_REPORTER
-        if is_inside or entry.department == own:
+        if reads_all or entry.department == own:
             circles = AS_HANDLER | {Readers.ORDER}
         elif own is not None and entry.step != Step.COMPLETE:
             continue
@@ -167,8 +170,8 @@ def filter_history(
         if readers.get(entry.step, Readers.ORDER) in circles:
             names = [name for name in entry.detail if _DETAILS.get(name, Readers.CENTRE) in circles]
             # How the lead reached the reporter is no business of a co-handler.
-            is_foreign = own is not None and Readers.HANDLERS not in circles
-            detail = {name: entry.detail[name] for name in names if name == "text" or not is_foreign}
+            is_co_handler = own is not None and Readers.HANDLERS not in circles
+            detail = {name: entry.detail[name] for name in names if name == "text" or not is_co_handler}
             shown.append(msgspec.structs.replace(entry, detail=detail))
     return tuple(shown)
 

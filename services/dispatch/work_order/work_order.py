@@ -211,12 +211,12 @@ def is_passed_to(principal: Principal, order: WorkOrder) -> bool:
 
 
 def find_answering_party(principal: Principal, order: WorkOrder) -> str | None:
-    """Return the party for which the caller writes a result: her own, or the street that she works for."""
+    """Return the party that the caller answers for: their own unit, or the street that passed it down."""
     return find_own_party(principal, order) or (order.lead if is_passed_to(principal, order) else None)
 
 
 def find_readable_draft(principal: Principal, order: WorkOrder) -> Draft | None:
-    """Return the draft of an open part to the staff of its unit, and to the community that wrote it."""
+    """Return the draft that the caller may read, as staff of its unit or of the community that wrote it."""
     party = order.party(find_answering_party(principal, order) or "")
     if party is None or party.draft is None or not party.is_open or principal.account is None:
         return None

@@ -80,7 +80,7 @@ def _add_seat(entry: RegisterEntry, seat: Seat, vote_id: UUID | None) -> Registe
 def set_leaving(
     register: Register, person_id: UUID, by: UUID | UnsetType = UNSET, since: datetime | UnsetType = UNSET
 ) -> Register:
-    """Note who has recorded a member's removal, or drop that note."""
+    """Record who has asked to remove a member, and when. Without `by` and `since`, clear that record."""
     entries = tuple(
         replace(each, leaving_by=by, leaving_since=since)
         if each.person_id == person_id and not each.removed_at

@@ -40,16 +40,21 @@ def add_representative(message: commands.AddRepresentative, uow: UnitOfWork) -> 
 
 
 def remove_representative(message: commands.RemoveRepresentative, uow: UnitOfWork) -> RepresentativeRegister:
-    """移出名册: remove a member, or record that for a second person to confirm. Raises: Forbidden."""
+    """移出名册: remove a member, or ask a second person to confirm the removal.
+
+    No confirmation is needed to undo one's own recent entry, or if the member has died or was deleted.
+
+    Raises: Forbidden.
+    """
     by = authorize_actor(uow.principal, Role.COMMITTEE)
     register, person_id = load_register(by.community, uow), message.person_id
     if entry := next((each for each in register.members if each.person_id == person_id), None):
-        is_slip = (
+        is_own_recent_entry = (
             entry.added_by == by.account_id
             and not entry.vote_id
             and uow.now < entry.added_at + TO_CORRECT_SLIP
         )
-        if not is_slip and filter_able([person_id], uow):
+        if not is_own_recent_entry and filter_able([person_id], uow):
             leaving = set_leaving(
                 register, person_id, entry.leaving_by or by.account_id, entry.leaving_since or uow.now
             )
@@ -58,7 +63,7 @@ def remove_representative(message: commands.RemoveRepresentative, uow: UnitOfWor
 
 
 def decide_removals(message: commands.DecideRemovals, uow: UnitOfWork) -> RepresentativeRegister:
-    """确认移出: remove members as somebody else recorded it, or keep them. Raises: Forbidden, Conflict."""
+    """确认移出: confirm or reject removals that somebody else has recorded. Raises: Forbidden, Conflict."""
     by = authorize_actor(uow.principal, Role.COMMITTEE, Role.CLERK)
     register = load_register(by.community, uow)
     recorders = {each.person_id: each.leaving_by for each in register.members}

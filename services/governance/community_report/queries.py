@@ -64,7 +64,10 @@ def get_civic_summary(database: Database, principal: Principal, query: GetCivicS
 
 
 def list_community_reports(database: Database, query: ListCommunityReports) -> CommunityReports:
-    """Return a community's posted reports with its heir's corrections of them, or all that are on display."""
+    """Return a community's posted reports; without a community, all that are on display.
+
+    If the community has been dissolved, its successor's corrections of those reports are included.
+    """
     newest = Reports.select().order_by(report.c.posted_at.desc(), report.c.report_id)
     with database.reading() as connection:
         condition: Condition

@@ -63,7 +63,7 @@ def replace_texts(content: ReportContent, texts: Mapping[ReportSubject, str]) ->
 
 
 def list_current(newest_first: Iterable[CommunityReport]) -> Iterator[CommunityReport]:
-    """Yield the reports that no later one of the same period covers."""
+    """Yield the reports that have not been replaced by a later report for the same quarter."""
     covered = set[tuple[str, int, int]]()
     for each in newest_first:
         if (each.community, each.year, each.quarter) not in covered:

@@ -18,7 +18,7 @@ _OWN = "WHERE community = ANY(%(communities)s) ORDER BY posted_at DESC, report_i
 
 
 def _find_outdated(connection: Connection, principal: Principal, _now: datetime) -> Iterator[Todo]:
-    """Find the periods that need a corrected report. An heir answers for its predecessors' reports."""
+    """Yield a to-do for each posted report, also a predecessor's, whose amounts differ from the ledger."""
     posted = Reports.read(connection, _OWN, {"communities": list(principal.communities)})
     for each in list_current(posted):
         until = each.content.last_day + timedelta(days=1)

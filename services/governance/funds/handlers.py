@@ -201,9 +201,10 @@ def _post_transfers(
     books = uow.store(Ledger)
     givers, year = {each.giver for each in transfers}, transfers[0].day.year
     ledger.check_covered(books.read_balances(givers), transfers)
-    # An heir may have held nothing in the year of its predecessor's entry.
-    for past in () if is_inherited else range(year, to_local_day(uow.now).year):
-        ledger.check_covered_at_year_end(books.read_closing_balances(givers, past), transfers)
+    # A successor may have held nothing in the year of its predecessor's entry.
+    if not is_inherited:
+        for past in range(year, to_local_day(uow.now).year):
+            ledger.check_covered_at_year_end(books.read_closing_balances(givers, past), transfers)
     for each in transfers:
         books.append(replace(each, recorded_at=uow.now))
     return LedgerReceipt(entry_id=transfers[0].entry_id)

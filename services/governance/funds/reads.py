@@ -86,7 +86,10 @@ def list_statements(
 def find_first_change(
     connection: Connection, communities: Sequence[str], *, until: date, after: datetime
 ) -> datetime:
-    """Return when money of a day before `until` was first recorded later than `after`, or else `after`."""
+    """Return when the first posting dated before `until` was recorded after the time `after`.
+
+    If there is no such posting, return `after`.
+    """
     query = sa.select(sa.func.min(posting.c.recorded_at)).where(
         equals_any(posting.c.holder, communities), posting.c.day < until, posting.c.recorded_at > after
     )

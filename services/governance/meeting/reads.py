@@ -96,7 +96,16 @@ def list_results(connection: Connection, *, meetings: int) -> tuple[MeetingResul
     closed = _MEETINGS.where(meeting.c.closed_at.is_not(None), is_past).limit(meetings)
     views = _build_views(connection, Meetings.fetch(connection, closed))
     work = work_reads.list_for_decisions(connection, [each.meeting_id for each in views])
-    alike = ("meeting_id", "held_on", "title", "members", "present", "departments", "communities", "deferred")
+    copied_fields = (
+        "meeting_id",
+        "held_on",
+        "title",
+        "members",
+        "present",
+        "departments",
+        "communities",
+        "deferred",
+    )
     return tuple(
         MeetingResult(
             adopted=tuple(
@@ -117,7 +126,7 @@ def list_results(connection: Connection, *, meetings: int) -> tuple[MeetingResul
             ),
             declined=sum(item.outcome == State.DECLINED for item in view.items),
             work=tuple(each for each in work if each.origin_id == view.meeting_id),
-            **{name: getattr(view, name) for name in alike},
+            **{name: getattr(view, name) for name in copied_fields},
         )
         for view in views
         if view.members or view.items or view.certified
@@ -151,7 +160,10 @@ def _build_views(connection: Connection, found: Sequence[Meeting]) -> tuple[Meet
 
 
 def _build_task_view(task: Task, dispute: TaskDispute) -> AgendaTask:
-    """Return a task on an agenda. Its community does a confirmed task; its department withdraws or pays."""
+    """Return a task as an item on an agenda.
+
+    A confirmed task is assigned to its community. Withdrawing or funding it is assigned to its department.
+    """
     assignment = None
     if dispute.rulings and (resolved := dispute.rulings[-1]).due_on:
         owner = task.community if resolved.ruling is TaskOutcome.CONFIRMED else task.department

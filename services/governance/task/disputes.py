@@ -50,7 +50,10 @@ def retract(task: Task, *, now: datetime) -> Task:
 
 
 def refer(task: Task, meeting_id: UUID | None) -> Task:
-    """提交联席会议: leave the open dispute to a meeting, or again to the district. Raises: Conflict."""
+    """提交联席会议: refer the open dispute to a meeting; with None, give it back to the district.
+
+    Raises: Conflict.
+    """
     index = _find_dispute(task, ruled=False)
     referred = replace(task.disputes[index], meeting_id=meeting_id)
     return replace(task, disputes=(*task.disputes[:index], referred, *task.disputes[index + 1 :]))

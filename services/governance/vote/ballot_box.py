@@ -64,14 +64,14 @@ class _CastingKeys(Store[UUID, bytes]):
     """The keys that new ballots are sealed with, by vote."""
 
     def load_many(self, keys: list[UUID]) -> dict[UUID, bytes]:
-        """Return each vote's key, which is durable. Raises: VoteKeyMissing."""
+        """Return each vote's key, creating and storing one for an empty box. Raises: VoteKeyMissing."""
         return {vote_id: self._load(vote_id) for vote_id in keys}
 
     def _load(self, vote_id: UUID) -> bytes:
         earlier = direct.rows(self.connection, _ANY_SEALED, {"vote_id": vote_id})
         if not earlier:
             return load_vote_keys().add(vote_id, generate_key())
-        # Only an empty box gets a new key: one that is lost must be noticed now, and not at the count.
+        # Try the key on a stored ballot, so that a lost key is noticed now and not at the count.
         key = load_vote_keys().read(vote_id) or b""
         _unseal_all([earlier[0][0]], vote_id, key)
         return key
@@ -139,7 +139,7 @@ def open_box(vote_id: UUID, uow: UnitOfWork) -> None:
 
 
 def destroy_unopened(vote_id: UUID, uow: UnitOfWork) -> None:
-    """Delete the sealed ballots of a locked vote that takes no more. Its key then ends as after a count."""
+    """Delete a locked vote's sealed ballots unread. Its key is destroyed later, as after a count."""
     uow.store(_EmptiedBoxes).append(_EmptiedBox(vote_id, is_opened=False))
 
 
@@ -175,10 +175,10 @@ def _insert_shuffled(connection: sa.Connection, ballots: list[ClearBallot]) -> N
 
 
 def destroy_spent_keys(database: Database) -> None:
-    """Destroy the keys that no backup has destroyed within a day of their count.
+    """Destroy the keys of votes that have not needed them for a day, unless a backup has done so.
 
-    It sees only what is committed, so no key goes before its ballots are stored in the open. A key whose vote
-    a restore has taken back in time lasts for a day after that restore, which may have been the wrong one.
+    It reads only committed data, so a key is never destroyed before its ballots are stored decrypted. If a
+    restore has removed a vote, its key is kept for a day, in case the wrong backup was restored.
     """
     keys = load_vote_keys()
     if not (held := keys.list_votes()):
@@ -191,6 +191,7 @@ def destroy_spent_keys(database: Database) -> None:
         with suppress(FileNotFoundError):
             age = timedelta(seconds=time.time() - keys.get_path(vote_id).stat().st_mtime)
             unused_for = age if use is None or use.unused_for is None else use.unused_for
-            if not (use and use.is_needed) and unused_for >= KEY_GRACE:
+            is_needed = use is not None and use.is_needed
+            if not is_needed and unused_for >= KEY_GRACE:
                 keys.destroy(vote_id)
                 log.info("vote.key_destroyed", vote_id=str(vote_id))

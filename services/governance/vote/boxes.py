@@ -205,8 +205,8 @@ def assign_to_mobile_box(vote: Vote, polling: Polling, entitlement: UUID, *, now
         raise Conflict("this elector's online ballot was not destroyed; ask the committee for the mobile box")
     if not can_plan(vote, now):
         raise Conflict("the polls are open, and the signing lists are fixed")
-    own = polling.get_box(polling.find_box_number(entitlement))
-    if own.kind is BoxKind.MOBILE:
+    former = polling.get_box(polling.find_box_number(entitlement))
+    if former.kind is BoxKind.MOBILE:
         return polling
     if all(each.kind is not BoxKind.MOBILE for each in polling.boxes):
         if len(polling.boxes) >= MAX_BOXES:
@@ -214,15 +214,15 @@ def assign_to_mobile_box(vote: Vote, polling: Polling, entitlement: UUID, *, now
         added = Box(number=len(polling.boxes) + 1, name=_MOBILE_BOX, kind=BoxKind.MOBILE)
         polling = replace(polling, boxes=(*polling.boxes, added))
     mobile = next(each for each in polling.boxes if each.kind is BoxKind.MOBILE)
-    without = replace(
-        own,
-        named=tuple(each for each in own.named if each != entitlement),
-        entitlements=tuple(each for each in own.entitlements if each != entitlement),
+    former_without = replace(
+        former,
+        named=tuple(each for each in former.named if each != entitlement),
+        entitlements=tuple(each for each in former.entitlements if each != entitlement),
     )
-    within = replace(
+    mobile_with = replace(
         mobile, named=(*mobile.named, entitlement), entitlements=(*mobile.entitlements, entitlement)
     )
-    return replace(polling.replace_box(without).replace_box(within), edition=polling.edition + 1)
+    return replace(polling.replace_box(former_without).replace_box(mobile_with), edition=polling.edition + 1)
 
 
 def _check_boxes(boxes: Sequence[PlannedBox], roll: frozenset[UUID]) -> None:

@@ -92,7 +92,7 @@ def list_standing(vote: Vote) -> dict[UUID, str]:
 
 
 def list_dead_candidates(connection: Connection, vote: Vote) -> tuple[str, ...]:
-    """Return the codes of the standing candidates who have died, without published winners."""
+    """Return the codes of the candidates who have died, except withdrawn ones and published winners."""
     won = {each.code for each in vote.winners} if vote.published_at else set()
     codes = {each.account: each.code for each in vote.candidates if each.code not in {*won, *vote.withdrawn}}
     gone = find_gone(connection, vote, codes)

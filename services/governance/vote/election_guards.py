@@ -66,7 +66,10 @@ def is_round(facts: GuardInput) -> bool:
 
 
 def require_district_or_death(facts: GuardInput) -> None:
-    """The district withdraws the candidate, or they have died and are no winner. Raises: Forbidden."""
+    """Only the district withdraws a candidate, unless the candidate has died and has not won.
+
+    Raises: Forbidden.
+    """
     if facts.by == Role.COMMITTEE and not facts.has_died:
         raise Forbidden("voting has opened; ask the district to record this withdrawal")
 

@@ -15,7 +15,7 @@ from services.governance.vote.vote import Vote
 
 
 def end_online_voting(vote: Vote, uow: UnitOfWork) -> Vote:
-    """Destroy too few online ballots, and tell their electors and proxies. The caller saves the vote."""
+    """Destroy the online ballots if they are too few, and tell their voters. The caller saves the vote."""
     online = list_voted_online(uow.connection, vote.id)
     if not 0 < len(online) < vote.announced_minimum:
         return replace(vote, destroyed=())
@@ -30,6 +30,9 @@ def end_online_voting(vote: Vote, uow: UnitOfWork) -> Vote:
 
 
 def list_struck_off(connection: Connection, vote: Vote) -> frozenset[UUID]:
-    """Return the entitlements that the signing lists leave out, even if the timer is late."""
+    """Return the entitlements that have voted online, and so are left off the signing lists.
+
+    If there are too few, none is left off, even if the timer has not destroyed their ballots yet.
+    """
     online = list_voted_online(connection, vote.id)
     return online if len(online) >= vote.announced_minimum else frozenset()

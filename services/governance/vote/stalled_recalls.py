@@ -37,7 +37,9 @@ def pass_to_district(database: Database) -> None:
     """Let the district lead each stalled recall from now until its end."""
     with database.writing(Context.for_system()) as uow:
         votes = uow.store(Votes)
-        for stalled in filter(None, map(votes.get, uow.connection.scalars(_STALLED).all())):
+        for vote_id in uow.connection.scalars(_STALLED).all():
+            if (stalled := votes.get(vote_id)) is None:
+                continue
             passed = replace(stalled, district_leads_since=uow.now, version=stalled.version + 1)
             votes.put(passed.id, passed)
             notify_pages(passed.id, uow, community=passed.community, version=passed.version)

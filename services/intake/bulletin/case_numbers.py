@@ -19,17 +19,17 @@ _PRIVATE = sa.select(cases.c.case_id).where(
 
 
 def find_private(connection: Connection, case_ids: Collection[UUID]) -> set[UUID]:
-    """Return those of the cases that are private matters, or about the care of a person."""
+    """Return the ids of the given cases that are private, or about the care of a person."""
     care = load_eligibility_params(connection, is_centre=False)["care"]
     return set(connection.scalars(_PRIVATE, {"ids": list(case_ids), "care": care}))
 
 
 def drop_private(connection: Connection, stored: Bulletin) -> Bulletin:
     """Return a stored bulletin without the numbers of cases that have become private since."""
-    named = [each.example for each in (*stored.estates, *stored.villages)]
-    named += [each.example for each in stored.problems]
-    named += [case for row in stored.overdue.rows for case in row.cases]
-    private = find_private(connection, {each.case_id for each in named if each})
+    cited = [each.example for each in (*stored.estates, *stored.villages)]
+    cited += [each.example for each in stored.problems]
+    cited += [case for row in stored.overdue.rows for case in row.cases]
+    private = find_private(connection, {each.case_id for each in cited if each})
 
     def clean[Row: (BulletinPlace, BulletinProblem)](rows: tuple[Row, ...]) -> tuple[Row, ...]:
         return tuple(

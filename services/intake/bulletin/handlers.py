@@ -19,7 +19,7 @@ _DONE = "this has been done already; reload the page"
 
 
 def set_weights(message: SetWeights, uow: UnitOfWork) -> AssessmentReceipt:
-    """Save new weights, or that there are none. Raises: Forbidden, Invalid."""
+    """Save new weights, or switch scoring off. Raises: Forbidden, Invalid."""
     inspector, weights = _require_inspector(uow), message.weights
     if weights is not None and sum(astuple(weights)) != FULL_SCORE:
         raise Invalid("the weights must add up to 100", field="weights")
@@ -30,14 +30,14 @@ def set_weights(message: SetWeights, uow: UnitOfWork) -> AssessmentReceipt:
 
 def freeze_month(message: FreezeMonth, uow: UnitOfWork) -> AssessmentReceipt:
     """锁定: store a month's bulletin, or put the last one back. Raises: Forbidden, Invalid, Conflict."""
-    inspector, month, read = _require_inspector(uow), message.month, message.bulletin
-    if month.day != 1 or not isinstance(read, Bulletin) or to_local_day(read.at) < add_months(month, 1):
+    inspector, month, current = _require_inspector(uow), message.month, message.bulletin
+    if month.day != 1 or not isinstance(current, Bulletin) or to_local_day(current.at) < add_months(month, 1):
         raise Invalid("only a whole month that has ended can be frozen", field="month")
     earlier = uow.store(FrozenMonths).get(month)
-    if read.frozen_at is not None or (earlier is not None and earlier.is_frozen):
+    if current.frozen_at is not None or (earlier is not None and earlier.is_frozen):
         raise Conflict(_DONE)
     stored = (
-        earlier.bulletin if earlier and message.as_before else replace(read, frozen_at=uow.now, freezes=())
+        earlier.bulletin if earlier and message.as_before else replace(current, frozen_at=uow.now, freezes=())
     )
     return _save(uow, month, earlier, stored, FreezeStep(frozen=True, at=uow.now, by=inspector))
 

@@ -36,7 +36,7 @@ _OF_PLACES = (
 
 
 class HotIssues(NamedTuple):
-    """The first hot places and recurring problems, and the number of all problems."""
+    """The top hot places and recurring problems, and the total number of problems."""
 
     estates: tuple[BulletinPlace, ...]
     villages: tuple[BulletinPlace, ...]
@@ -65,10 +65,11 @@ def read_hot_issues(reading: Reading) -> HotIssues:
 def _build_place(reading: Reading, place: HotPlace, reports: Sequence[sa.Row[Any]]) -> BulletinPlace:
     own = [each for each in reports if place.code in (each.code, each.community)]
     categories = Counter(each.category for each in own if each.category)
-    category, count = next(iter(categories.most_common(1)), ("", 0))
+    category, count = categories.most_common(1)[0] if categories else ("", 0)
     example = next((each for each in own if each.category == category), None)
     communities = Counter(each.community for each in own if each.community in reading.names)
-    area = next((code for code, _ in communities.most_common(1) if place.name), place.street)
+    is_estate = bool(place.name)
+    area = communities.most_common(1)[0][0] if is_estate and communities else place.street
     return BulletinPlace(
         code=place.code,
         name=place.name or reading.get_name(place.code),
@@ -83,14 +84,14 @@ def _build_place(reading: Reading, place: HotPlace, reports: Sequence[sa.Row[Any
 
 def _select_problems(reading: Reading) -> Query:
     """Select the problems with the most reports in the period, counting no report after it."""
-    members, f, count, mode = select_members(), models.cases.c, sa.func.count(), sa.func.mode()
+    members, figures_of, count, mode = select_members(), models.cases.c, sa.func.count(), sa.func.mode()
     member = members.c
     found = sa.select(ELIGIBLE).where(ELIGIBLE.c.case_id == member.case_id).limit(inline(1)).lateral("found")
-    c = found.c
-    is_new = c.reported_at >= sa.bindparam("since")
+    case = found.c
+    is_new = case.reported_at >= sa.bindparam("since")
     new, unit = count.filter(is_new), build_group(models.cases, Scope.UNIT, reading.places)
-    main_first = aggregate_order_by(c.case_id, c.aside_at.is_not(None), c.reported_at, c.case_id)
-    examples = sa.func.array_agg(main_first).filter(is_new, c.category.is_not(None))
+    main_first = aggregate_order_by(case.case_id, case.aside_at.is_not(None), case.reported_at, case.case_id)
+    examples = sa.func.array_agg(main_first).filter(is_new, case.category.is_not(None))
     page = (
         sa.select(
             member.problem_id,
@@ -99,23 +100,23 @@ def _select_problems(reading: Reading) -> Query:
             sa.case((sa.func.count(estates.c.name) * 2 > count, mode.within_group(estates.c.name))).label(
                 "estate"
             ),
-            mode.within_group(c.community).label("community"),
-            mode.within_group(c.category).label("category"),
+            mode.within_group(case.community).label("community"),
+            mode.within_group(case.category).label("category"),
             mode.within_group(sa.func.nullif(unit, inline(REST))).label("lead"),
-            sa.func.min(c.reported_at).label("first_at"),
+            sa.func.min(case.reported_at).label("first_at"),
             count.label("cases"),
             new.label("new"),
-            count.filter(c.closed_at.is_(None), c.aside_at.is_(None)).label("open"),
-            count.filter(f.reworked > inline(0)).label("reworked"),
+            count.filter(case.closed_at.is_(None), case.aside_at.is_(None)).label("open"),
+            count.filter(figures_of.reworked > inline(0)).label("reworked"),
             sa.type_coerce(examples, sa.ARRAY(sa.Uuid))[1].label("example_id"),
             count.over().label("problem_count"),
         )
         .join_from(members, found, sa.true())
-        .outerjoin(estates, estates.c.case_id == c.case_id)
-        .outerjoin(models.cases, f.case_id == c.case_id)
+        .outerjoin(estates, estates.c.case_id == case.case_id)
+        .outerjoin(models.cases, figures_of.case_id == case.case_id)
         .where(member.status.is_distinct_from(inline(ProblemStep.DISMISSED)))
         .where(member.problem_id == sa.any_(array_of(_select_recent_problems())))
-        .where(~c.is_private, c.reported_at < sa.bindparam("until"))
+        .where(~case.is_private, case.reported_at < sa.bindparam("until"))
         .group_by(member.problem_id, member.status)
         .having(count >= inline(MIN_CASES), new > inline(0))
         .order_by(new.desc(), count.desc(), member.problem_id)

@@ -11,14 +11,16 @@ _WEEK = timedelta(weeks=1)
 def count_months(period: Period) -> int:
     """Return how many calendar months a period consists of; 0 if it begins or ends within one."""
     since, until = period
-    return 12 * (until.year - since.year) + until.month - since.month if since.day == until.day == 1 else 0
+    if since.day != 1 or until.day != 1:
+        return 0
+    return 12 * (until.year - since.year) + until.month - since.month
 
 
 def find_compared(period: Period, *, today: date) -> tuple[Period, Period]:
     """Return the period before, and the same one a year earlier.
 
-    A week goes back by 52 weeks, so that the weekdays line up. While a period lasts, the two others are cut
-    to the days that it has had.
+    A week goes back by 52 weeks, so that the weekdays line up. If the period has not ended, both are cut to
+    the number of days that have passed in it.
     """
     since, until = period
     length, months = until - since, count_months(period)

@@ -63,6 +63,7 @@ def get_own_results(database: Database, principal: Principal, query: GetOwnResul
         weights = stored.weights if stored else load_weights(connection)
         rows = list_rows(stored.units if stored else _read_current_units(reading))
     own = next((each for each in rows if each.code == code), None)
+    peers = [each for each in rows if own is not None and each.group is own.group]
     return OwnResults(
         since=period.since,
         until=period.until,
@@ -71,7 +72,7 @@ def get_own_results(database: Database, principal: Principal, query: GetOwnResul
         weights=weights,
         minimum_volume=stored.minimum_volume if stored else MINIMUM_VOLUME,
         row=own,
-        ranked=sum(own is not None and each.group is own.group and each.rank is not None for each in rows),
+        ranked=sum(each.rank is not None for each in peers),
     )
 
 
@@ -96,7 +97,7 @@ def _read_bulletin(reading: Reading) -> Bulletin:
         ComparedPeriod(**each._asdict(), results=_read_district(reading, each))
         for each in find_compared(period, today=to_local_day(reading.now))
     )
-    results, weights, of_units = (
+    results, weights, unit_counters = (
         _read_district(reading),
         load_weights(connection),
         reading.load_counters(Scope.UNIT),
@@ -110,13 +111,13 @@ def _read_bulletin(reading: Reading) -> Bulletin:
         results=results,
         before=before,
         last_year=last_year,
-        **read_inflow(reading, of_units.get(REST, {}))._asdict(),
+        **read_inflow(reading, unit_counters.get(REST, {}))._asdict(),
         categories=groups[Scope.CATEGORY],
         communities=groups[Scope.COMMUNITY],
         **read_hot_issues(reading)._asdict(),
         weights=weights,
         minimum_volume=MINIMUM_VOLUME,
-        units=read_units(reading, of_units, results, weights),
+        units=read_units(reading, unit_counters, results, weights),
         overdue=read_overdue(reading),
         ways=compare_ways(connection, period, reading.places, now=reading.now),
     )
@@ -133,7 +134,7 @@ def _read_current_units(reading: Reading) -> Units:
 
 def _list_changes(reading: Reading, stored: Bulletin) -> tuple[ChangedResults, ...]:
     """Return the district and the units whose counts are no longer the stored ones."""
-    rows, current, nothing = (
+    rows, current, empty = (
         list_rows(stored.units),
         list_rows(_read_current_units(reading)),
         compute_results({}),
@@ -142,7 +143,7 @@ def _list_changes(reading: Reading, stored: Bulletin) -> tuple[ChangedResults, .
     now = {WHOLE_DISTRICT: _read_district(reading)} | {each.code: each.results for each in current}
     names = {WHOLE_DISTRICT: stored.district} | {each.code: each.name for each in (*current, *rows)}
     compared = (
-        ChangedResults(code=code, name=names[code], was=was.get(code, nothing), now=now.get(code, nothing))
+        ChangedResults(code=code, name=names[code], was=was.get(code, empty), now=now.get(code, empty))
         for code in was | now
     )
     return tuple(each for each in compared if each.was != each.now)

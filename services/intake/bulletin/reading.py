@@ -14,7 +14,7 @@ from services.intake.reference.repository import CategoryStore, DepartmentStore
 
 
 class Reading(NamedTuple):
-    """One snapshot of a period, with the names of places and departments, and those of categories."""
+    """What every part of a bulletin needs: a database snapshot, the period, and names by their codes."""
 
     connection: Connection
     period: Period
@@ -32,8 +32,10 @@ class Reading(NamedTuple):
         return cls(connection, period, cell_now(connection), load_regrouping(connection), names, categories)
 
     def get_name(self, code: str | None) -> str:
-        """Return the name of a place or a department; the rest has none."""
-        return "" if code in {None, NO_PLACE} else self.names.get(code or "", code or "")
+        """Return the name of a place or a department, or its code if it is unknown; "" for no place."""
+        if code is None or code == NO_PLACE:
+            return ""
+        return self.names.get(code, code)
 
     def load_counters(self, scope: Scope, period: Period | None = None) -> dict[str, dict[str, int]]:
         """Return the counters of each group, for the bulletin's period or another."""

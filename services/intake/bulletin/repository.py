@@ -32,7 +32,7 @@ _FROZEN = sa.text("SELECT month FROM frozen_month WHERE is_frozen ORDER BY month
 
 
 class SavedWeights(msgspec.Struct, frozen=True, kw_only=True):
-    """Weights as somebody entered them; the latest count."""
+    """One change of the weights. The latest change is in force."""
 
     command_id: UUID
     saved_at: datetime

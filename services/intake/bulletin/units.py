@@ -65,7 +65,7 @@ def _load_groups(reading: Reading) -> dict[str, UnitGroup]:
 
 
 def read_overdue(reading: Reading) -> Overdue:
-    """Return what each unit's on-time rate lacks, with the open cases that it may be asked to finish."""
+    """Return the limits that each unit has missed, with the numbers of its overdue open cases."""
     is_late = add_counters(("fell_due", OVERDUE), reading.now) > f.on_time
     community = reading.places.build_community(f.grid, f.community)
     query = (
@@ -79,7 +79,10 @@ def read_overdue(reading: Reading) -> Overdue:
     private = find_private(reading.connection, [row.case_id for row in found if row.is_open])
     late, still_open, numbers = Counter[str](), Counter[str](), defaultdict[str, list[CaseNumber]](list)
     for row in found:
-        for department in {*row.missed_by, *([row.department] if row.is_late else [])}:
+        late_departments = set(row.missed_by)
+        if row.is_late:
+            late_departments.add(row.department)
+        for department in late_departments:
             unit = get_unit(department, row.community)
             late[unit] += 1
             still_open[unit] += row.is_open

@@ -54,13 +54,16 @@ def read_inflow(reading: Reading, without_unit: Mapping[str, int]) -> Inflow:
     ticket_sources, kinds = Counter[str](), Counter[str]()
     found = execute_unprepared(reading.connection, _INFLOW, reading.period._asdict())
     for is_valid, state, reported_by, ticket_source, kind, count in found:
-        (valid if is_valid else invalid)[state] += count
-        if is_valid and ticket_source is not None:
+        if not is_valid:
+            invalid[state] += count
+            continue
+        valid[state] += count
+        if ticket_source is None:
+            sources[_SOURCES.get(reported_by, Source.OTHER)] += count
+        else:
             sources[Source.CITY] += count
             ticket_sources[ticket_source] += count
             kinds[kind] += count
-        elif is_valid:
-            sources[_SOURCES.get(reported_by, Source.OTHER)] += count
     unassigned, spot = compute_ratio(REPORTED, without_unit).numerator, without_unit.get("spot", 0)
     closed = valid[State.CLOSED] + valid[State.ARCHIVED]
     volume = Volume(
@@ -74,7 +77,9 @@ def read_inflow(reading: Reading, without_unit: Mapping[str, int]) -> Inflow:
         open=valid.total() - closed - valid[State.REFUSED],
         refused=valid[State.REFUSED],
     )
-    by_source = (SourceCount(source=each, reported=sources[each]) for each in _order(sources, Source.OTHER))
+    by_source = (
+        SourceCount(source=each, reported=sources[each]) for each in _sort_by_count(sources, Source.OTHER)
+    )
     return Inflow(volume, tuple(by_source), _list_labels(ticket_sources), _list_labels(kinds))
 
 
@@ -95,13 +100,13 @@ def read_groups(reading: Reading, before: Period) -> dict[Scope, tuple[GroupVolu
                 households=homes[scope].get(code, 0),
                 households_before=homes_before[scope].get(code, 0),
             )
-            for code in _order(codes, REST)
+            for code in _sort_by_count(codes, REST)
         )
     return found
 
 
 def _count_reported(reading: Reading, scope: Scope, period: Period) -> Counter[str]:
-    """Return the valid cases of each group that has any, and of the rest."""
+    """Return the number of valid cases by group. Cases in no group are counted under `REST`."""
 
     def count(of: Scope) -> Counter[str]:
         counted = sum_counters(reading.connection, of, period, reading.places)
@@ -113,9 +118,9 @@ def _count_reported(reading: Reading, scope: Scope, period: Period) -> Counter[s
 
 
 def _list_labels(counts: Counter[str]) -> tuple[LabelCount, ...]:
-    return tuple(LabelCount(label=each, reported=counts[each]) for each in _order(counts, ""))
+    return tuple(LabelCount(label=each, reported=counts[each]) for each in _sort_by_count(counts, ""))
 
 
-def _order[Key: str](counts: Counter[Key], rest: Key) -> list[Key]:
+def _sort_by_count[Key: str](counts: Counter[Key], rest: Key) -> list[Key]:
     """Return the keys with the highest count first, and the rest last."""
     return sorted(counts, key=lambda each: (each == rest, -counts[each], each))

@@ -74,7 +74,7 @@ def enforce_limits(database: Database) -> int:
 
 
 def complete_waits(database: Database) -> None:
-    """Work out the time limits that a migration has left open, since it has neither calendar nor rules."""
+    """Compute the time limits that a migration has left empty, because migrations have no calendar."""
     with database.writing(Context.for_system()) as uow:
         waits, calendar = uow.store(WaitStore), uow.store(WorkingYears).calendar
         cases = uow.store(CaseStore).lock_where(_WITH_OPEN_WAIT, {})

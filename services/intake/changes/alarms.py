@@ -48,7 +48,7 @@ def note_alarm_news(event: WatchAlarmUpdated, uow: UnitOfWork) -> None:
 
 
 def _is_being_answered(case: Case, event: WatchEscalated) -> bool:
-    """Return whether somebody is about to go to the door at which the person lives now."""
+    """Return whether an open alarm is already sending somebody to the person's current home."""
     place = case.place
     is_same_home = place.grid == event.grid and place.watch_building in (None, event.building)
     return is_same_home and case.state in _BEING_ANSWERED and case.danger.is_active

@@ -35,7 +35,10 @@ def list_moved(database: Database, _context: Context, _query: ListMovedApplicant
 
 
 def note_homes(database: Database, context: Context, query: NoteApplicantHomes) -> None:
-    """Give applications their addresses. A home in another building waits for the event about it."""
+    """Add their applicants' addresses to applications that have only a building.
+
+    An applicant who has moved to another building is skipped; the event about that move handles it.
+    """
     lacking = CaseStore.select().where(_LACKS_DOOR, equals_any(c.reporter_id, query.homes))
     with database.writing(context) as uow:
         for case in uow.store(CaseStore).lock_selected(lacking.order_by(c.case_id).with_for_update()):

@@ -26,7 +26,7 @@ LIMIT %(limit)s FOR UPDATE SKIP LOCKED
 
 
 def follow_offices(database: Database) -> None:
-    """Reassign the open cases whose street office has ended or lost their community, also reopened ones."""
+    """Reassign the open cases of street offices that have ended, or have lost the case's community."""
     moved = _BATCH_SIZE
     while moved == _BATCH_SIZE:
         with database.writing(Context.for_system()) as uow:

@@ -1,5 +1,6 @@
 """Moves open cases with their building, their applicant or a reorganised place; closed cases stay."""
 
+from collections.abc import Iterable
 from datetime import date, datetime
 
 import sqlalchemy as sa
@@ -103,7 +104,10 @@ def move(
     former: tuple[str, ...] | None = None,
     now: datetime,
 ) -> Outcome:
-    """划转: move a case, and remember the place that it leaves, unless `former` places are given. Pure."""
+    """划转: move a case, and add the place that it leaves to its former places. Pure.
+
+    If `former` is given, it replaces the former places instead.
+    """
     left = (code for code in (case.place.community, case.place.grid) if code not in (to.community, to.code))
     if former is None:
         former = tuple(dict.fromkeys((*case.place.former_places, *left)))
@@ -130,11 +134,17 @@ def _map_dissolved_communities(changes: list[GridChange], uow: UnitOfWork) -> di
             each.grid for each in changes if each.community_before == code and each.day == place.valid_to
         )
         heirs = (find_community_on(each, date.max, changes)[1] or code for each in grids)
-        lines = [list_codes_around(uow, each) for each in heirs]
-        shared = (each for line in lines[:1] for each in line if all(each in other for other in lines))
-        if area := find_area(uow, next(shared, code)):
+        if area := find_area(uow, _find_common_place(heirs, uow) or code):
             found[code, code] = area
     return found
+
+
+def _find_common_place(codes: Iterable[str], uow: UnitOfWork) -> str | None:
+    """Return the narrowest place that contains all of these, or None."""
+    paths = [list_codes_around(uow, code) for code in codes]
+    if not paths:
+        return None
+    return next((code for code in paths[0] if all(code in path for path in paths)), None)
 
 
 def _return_to_restored_communities(uow: UnitOfWork) -> None:

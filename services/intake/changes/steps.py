@@ -86,12 +86,13 @@ def return_to_window(case: Case, *, now: datetime) -> Outcome | None:
 
 
 def resume_wait(case: Case, timeline: Sequence[Entry], *, now: datetime) -> Outcome | None:
-    """恢复待补充: wait as before, if an absence cut the wait short and the case has not moved on since."""
+    """恢复待补充: resume a wait that an absence ended early, unless the case has moved on since."""
     row = find_timer_row(case, Step.RESUME_WAIT, now)
+    # The entries that changed the case's state.
     entered = [next(run) for _, run in groupby(timeline, key=attrgetter("state"))]
     if row is None or not entered or not _was_cut_short(entered[-1]):
         return None
-    # After an earlier undoing, the wait is still the first one.
+    # A wait that was resumed before still counts from its first start.
     began = next(
         each for each in reversed(entered) if each.state == row.target and each.step != Step.RESUME_WAIT
     )

@@ -12,7 +12,7 @@ from services.intake.reference.repository import find_area
 
 
 def move_to_mention(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
-    """Put a danger that is in force at its mentioned place, so that this step wakes the grid worker there.
+    """Move a live danger to the place that its text mentions, so that the grid worker there is alerted.
 
     The mention stays, and marks the place as unconfirmed until a person names one.
     """

@@ -35,8 +35,8 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
     """Give a confirmed danger a rescuer, and return the extended step.
 
     If the rescue needs a second case, this function saves that case. If a dispatcher has chosen the category
-    (`is_chosen`), any rescue category is accepted, whatever the text says. A danger without directions stays
-    in the dispatchers' alarm, and they cannot answer it by sending somebody.
+    (`is_chosen`), any rescue category is accepted, whatever the text says. No rescuer is sent to a danger
+    that lacks directions; it stays in the dispatchers' alarm.
 
     Raises: Invalid.
     """
@@ -77,14 +77,17 @@ def resume_rescue(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outcom
 
 
 def rescue_complainant(report: Outcome, uow: UnitOfWork) -> Outcome:
-    """Send a rescuer at once for a complaint: the grid worker is not told, and the dispatchers may not be."""
+    """Send a rescuer at once if a complaint reports a certain danger.
+
+    Nobody else might confirm it: a complaint is hidden from the grid worker, and may be from the dispatchers.
+    """
     if not (report.case.is_complaint and report.case.certain) or uow.principal.is_guest:
         return report
     return chain_step(report, lambda case: send_rescuer(confirm_at_once(case, now=uow.now), uow))
 
 
 def merge_back(case: Case, uow: UnitOfWork) -> CaseReceipt | None:
-    """Merge a saved case into its repair, if it is a rescue that was called off and has ended."""
+    """If a case is a rescue that was called off and has ended, merge it into the repair that it came from."""
     if case.danger.rescue_of is None or not rescue_plan.is_called_off(case):
         return None
     repair, merged = load_for_command(uow, case.danger.rescue_of), uow.store(MergedStore)

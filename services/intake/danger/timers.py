@@ -47,7 +47,7 @@ def confirm_overdue(case: Case, uow: UnitOfWork) -> Outcome:
 
 
 def alert_all(database: Database) -> None:
-    """Alert the duty list to dangers without a rescuer's signature, and dispatchers to unheard recordings."""
+    """Alert the duty list to dangers that nobody has signed for, and dispatchers to unheard recordings."""
     escalate_all(database)
     alert_for_all_unheard(database)
 

@@ -29,7 +29,7 @@ UPDATE file_to_strip SET due_at = now() + :retry_after WHERE media_id IN (
 
 
 class FilesToStrip(Journal[UUID]):
-    """The queue, as a step adds to it."""
+    """The queue of files from which the position and device must be removed."""
 
     def write_many(self, rows: list[UUID]) -> None:
         """Insert the ids that are not queued yet."""
@@ -39,7 +39,7 @@ class FilesToStrip(Journal[UUID]):
 def queue_sent_files(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     """Queue the files that a step adds to a report that is confidential or anonymous at that moment.
 
-    Files that are there already stay as they are, or anybody who may set the mark could spoil evidence.
+    Earlier files are not queued. Otherwise anybody who may mark a case as confidential could spoil evidence.
     """
     if not (case.confidential or case.report.anonymous):
         return
@@ -57,7 +57,7 @@ def _is_split_off(case: Case, uow: UnitOfWork) -> bool:
 
 
 def claim_files(database: Database, _context: Context, query: ClaimFilesToStrip) -> tuple[UUID, ...]:
-    """Forget the files that are stripped, and return the next ones."""
+    """Remove the stripped files from the queue, and claim the next ones."""
     with database.engine.begin() as connection:
         connection.execute(_DELETE, {"ids": list(query.stripped)})
         return tuple(connection.scalars(_CLAIM, {"retry_after": RETRY_AFTER, "limit": _BATCH_SIZE}))

@@ -93,6 +93,6 @@ def create(command: MakeExport, principal: Principal, unfinished: int, *, now: d
 
 
 def finish(export: Export, *, rows: int, chunks: int) -> Export:
-    """Return the export as ready, or as too large if it has no room for that many rows."""
+    """Return the export as ready, or as too large if it has more than `MAX_ROWS` rows."""
     state = ExportState.READY if rows <= MAX_ROWS else ExportState.TOO_LARGE
     return msgspec.structs.replace(export, state=state, rows=rows, chunks=chunks, filters=None)

@@ -32,7 +32,7 @@ def build_group(rows: sa.FromClause, scope: Scope, places: Regrouping) -> Expres
 
 
 def get_unit(department: str | None, community: str) -> str:
-    """Return the same as `build_group` for `Scope.UNIT`."""
+    """Return the unit that a case counts for. `build_group` has the same rule in SQL."""
     return community if department == COMMUNITY_WORK else department or NO_PLACE
 
 

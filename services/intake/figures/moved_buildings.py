@@ -19,18 +19,21 @@ WHERE counted.grid NOT IN (:no_place, coalesce(home_grid, cases.grid))
 
 
 class MovedBuildings:
-    """Looks through all cases, and therefore only at the start and when the tree of places has changed."""
+    """Keeps the figures right when a building moves to another grid.
+
+    That takes a scan of all cases, so it runs only at the start and after the tree of places has changed.
+    """
 
     def __init__(self) -> None:
         self._followed: int | None = None
 
     def follow(self, database: Database) -> None:
-        """Recount the cases that count for another grid than their building's."""
+        """Recount the cases whose building is no longer in the grid that they count for."""
         with database.reading() as connection:
             tree = connection.scalar(_TREE)
         if tree == self._followed:
             return
-        # Whoever is still counting by the earlier tree finishes first.
+        # Wait for any process that is still counting by the earlier tree.
         with database.writing(Context.for_system()) as uow:
             repository.lock(uow.connection)
         with database.reading() as connection:

@@ -128,7 +128,7 @@ def get_ranking(database: Database, query: RankCommunities) -> views.Ranking:
 def rank_communities(
     counted: Mapping[str, Mapping[str, int]], figure: Figure, *, minimum_volume: int
 ) -> Iterable[RankingEntry]:
-    """Rank the communities by one rate, given `count_groups`. What has no grids is not ranked."""
+    """Rank communities by one rate, given the result of `count_groups`. Groups without grids are skipped."""
     rates = {group: compute_ratio(figure, counts) for group, counts in counted.items() if CAPACITY in counts}
     return rank_groups(rates, minimum_volume=minimum_volume)
 

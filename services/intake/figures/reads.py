@@ -115,7 +115,7 @@ class Contribution(NamedTuple):
 def sum_counters(
     connection: Connection, scope: Scope, period: Period, places: Regrouping
 ) -> dict[str, dict[str, int]]:
-    """Return the counters of each group that has any. A redrawn community has those of its grids."""
+    """Return the counters of each group. A community whose borders have changed is summed from its grids."""
     first, last = period.months
     stored = Scope.COMMUNITY if scope is Scope.STREET else scope
     params = {"scope": stored.value, "first": first, "last": last, **period._asdict()}
@@ -156,7 +156,7 @@ def load_counters(
 def _count_units(
     connection: Connection, period: Period, places: Regrouping, now: datetime
 ) -> dict[str, dict[str, int]]:
-    """Return the counters of each unit, which has no stored sums, by the rules of `list_contributions`."""
+    """Count each unit's cases by the rules of `list_contributions`. Units have no stored sums."""
     names, keys = (
         (*COUNTERS, OVERDUE),
         (f.department, places.build_community(f.grid, f.community), f.missed_by),

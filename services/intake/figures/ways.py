@@ -43,16 +43,16 @@ _TIMES = (
 def compare_ways(
     connection: Connection, period: Period, places: Regrouping, *, now: datetime
 ) -> tuple[WayFigures, ...]:
-    """Return the figures of both ways; none for a district that has never had a street."""
+    """Return the figures of cases led by streets and by communities; none if there never was a street."""
     if not connection.scalar(_HAS_STREETS):
         return ()
     totals = _select_totals(period, places, now)
     found = []
-    for way, took_it in (
+    for way, condition in (
         (Way.STREET, _FIRST_LEAD.in_(_OFFICES)),
         (Way.DIRECT, inline(COMMUNITY_WORK) == _FIRST_LEAD),
     ):
-        row = connection.execute(totals.where(took_it)).one()
+        row = connection.execute(totals.where(condition)).one()
         found.append(
             WayFigures(
                 way=way,

@@ -51,7 +51,7 @@ def add_changes(command: AddTicketChanges, uow: UnitOfWork) -> TicketReceipt:
 
 
 def find_changed(database: Database, principal: Principal, wordings: list[AddTicketChanges]) -> set[str]:
-    """Return the keys of the tickets whose wording has something new. Raises: Forbidden."""
+    """Return the keys of the tickets whose new wording adds something to their case. Raises: Forbidden."""
     if not principal.has(Role.HOTLINE):
         raise Forbidden
     by_key = {normalise_ticket_number(each.ticket): each for each in wordings}
@@ -62,17 +62,19 @@ def find_changed(database: Database, principal: Principal, wordings: list[AddTic
 
 
 def _list_additions(ticket: Ticket, case: Case, wording: AddTicketChanges) -> list[str]:
-    """Return the texts that tell a case what is new in a wording."""
+    """Return the additions to a case for the new sentences and the new address in a ticket's wording."""
     title, body = split_title(case.report.text)
-    said = [title, body, *(each.text for each in case.report.additions)]
-    # A case without a title came from a file whose titles were not read, so a title is no news to it.
+    case_texts = [title, body, *(each.text for each in case.report.additions)]
+    # If the case has no title, its file was imported without titles, so the title is not compared.
     new_title, new_body = split_title(wording.text)
     sentences = _split_sentences(new_title if title else "") | _split_sentences(new_body)
     # The city's file still has the erased words, which must not come back.
-    if not (case.report.text and sentences) or any(BLACK in each for each in (*said, case.place.address)):
+    if not (case.report.text and sentences) or any(
+        BLACK in each for each in (*case_texts, case.place.address)
+    ):
         return []
-    bare = (each.removeprefix(_BEFORE_WORDS).removeprefix(BEFORE_REASON) for each in said)
-    known = {key for each in bare for key in _split_sentences(each)}
+    without_labels = (each.removeprefix(_BEFORE_WORDS).removeprefix(BEFORE_REASON) for each in case_texts)
+    known = {key for each in without_labels for key in _split_sentences(each)}
     words = "".join(sentence for key, sentence in sentences.items() if not _is_known(key, known))
     additions = [_BEFORE_WORDS + words] if words else []
     is_marked = mark_address(wording.address) in ticket.address_marks

@@ -72,7 +72,7 @@ def compute_overview(connection: Connection, *, now: datetime) -> Overview:
 def _compute_local_overview(
     connection: Connection, places: Sequence[str], visibility: Visibility, *, now: datetime
 ) -> Overview:
-    """Compute the overview of a community or a street, without betraying what the caller cannot see."""
+    """Compute the overview of a community or a street, from the cases that the caller may see."""
     tomorrow = to_local_day(now) + A_DAY
     conditions = (equals_any(current.c.community, places), reads.is_current_case_visible(visibility))
     standing = reads.count_by_group(connection, *conditions, now=now, tomorrow=get_day_start(tomorrow))

@@ -119,7 +119,7 @@ def _load_view(
 
 
 def _find_text(entries: Sequence[Entry], of: Conclusion, name: str) -> str:
-    """Return a text of a conclusion. One that a correction leaves out stays as it was."""
+    """Return a text of a conclusion, or the earlier one if a correction has left it out."""
     *before, own = entries[: of.position]
     earlier = (each for each in reversed(before) if (each.step, each.cycle) == (Step.CONCLUDE, of.cycle))
     return next((each.detail[name] for each in (own, *earlier) if name in each.detail), "")

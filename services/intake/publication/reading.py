@@ -121,7 +121,7 @@ def read_categories(connection: Connection) -> Iterator[Line]:
 
 
 def _load_complaint_codes(connection: Connection) -> dict[object, str]:
-    """Return the common category of complaints for each category of them, whose own may name a department."""
+    """Map each category of complaints to the general one, since its own code may reveal a department."""
     common = find_common_complaint_code(connection)
     known = CategoryStore.read(connection, "ORDER BY code", {})
     return {each.code: common for each in known if common and each.traits.procedure is Procedure.COMPLAINT}

@@ -56,6 +56,7 @@ def _iter_mentions(text: str, by_start: dict[str, list[str]]) -> Iterator[str]:
 
 
 def _iter_names(text: str) -> Iterator[str]:
+    """Yield the names of the estates that a text seems to mention."""
     for end in _END.finditer(text):
         before = text[max(0, end.start() - 2 * _LONGEST_STEM) : end.start()]
         start = _STEM.fullmatch(before)
@@ -71,7 +72,7 @@ def _iter_names(text: str) -> Iterator[str]:
 
 
 def _remove_person(stem: str) -> str:
-    """Return what follows the longest name that a person in the stem could have."""
+    """Remove a person's name from the start of an estate's name; return "" if too little is left."""
     person = PERSON.search(stem)
     if person is None:
         return stem

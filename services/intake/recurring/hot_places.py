@@ -44,7 +44,7 @@ class CaseEstate(NamedTuple):
 
 
 def _select_cases() -> Query:
-    """Select the period's cases that the caller may see, with their estates if she may read their words."""
+    """Select the period's cases that the caller may see. Estates are joined only for those who read texts."""
     c = ELIGIBLE.c
     reads = sa.bindparam("reads", type_=sa.Boolean)
     return (
@@ -99,7 +99,7 @@ def list_places(connection: Connection, principal: Principal, query: ListHotPlac
 
 
 def count_places(connection: Connection, params: dict[str, object], *, limit: int) -> HotPlaces:
-    """Return the first estates and villages, given the parameters of `CASES`."""
+    """Return the estates and villages with the most cases, given the parameters of `CASES`."""
     found = [HotPlace(**row._asdict()) for row in execute_unprepared(connection, _PLACES, params)]
     return HotPlaces(
         estates=tuple(each for each in found if each.name)[:limit],

@@ -63,8 +63,8 @@ _TEXT = sa.func.left(ELIGIBLE.c.text, inline(400))
 def _select_reports() -> Query:
     """Select the cases to group.
 
-    The same text from one person, or from anonymous ones, `is_new` once a day. Each hotline call is treated
-    as coming from a different person.
+    If one person, or anonymous ones, send the same text several times in a day, only the first report
+    `is_new`. Each call to the hotline or the window is treated as coming from a different person.
     """
     c = ELIGIBLE.c
     day = sa.func.date(sa.func.timezone(inline("Asia/Shanghai"), c.reported_at))

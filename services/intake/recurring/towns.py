@@ -10,7 +10,7 @@ _CLEAR_SHARE = 0.8
 def split_by_town(rows: Iterable[int], towns: Sequence[str | None]) -> dict[str | None, list[int]]:
     """Divide the reports that share a name by their towns.
 
-    Those without a town join the one that has nearly all the others, or else stay among themselves.
+    Reports without a town join the town that has nearly all the others, if there is one.
     """
     found = defaultdict(list)
     for row in rows:

@@ -39,11 +39,11 @@ _IN_COMMUNITY = sa.text(f"SELECT case_id FROM cases {WITH_HOMES} WHERE {COUNTED_
 
 
 class Regrouping(NamedTuple):
-    """How the cases of grids are counted.
+    """Maps the places that cases were reported in to the places that they count for.
 
-    The `redrawn` communities have gained or lost grids, and `communities` has the community of each grid of
-    theirs, and of their own codes, which the cases without a grid have. `successors` has the grid that has
-    taken over from each one that has ended, and `streets` today's street of each community that has one.
+    `redrawn` are the communities that have gained or lost grids. `communities` maps their grids to a
+    community; it also maps their own codes, which cases without a grid carry. `successors` maps each grid
+    that has ended to the one that took over. `streets` maps each community to its present street.
     """
 
     redrawn: frozenset[str]
@@ -87,7 +87,11 @@ def _look_up(codes: Mapping[str, str], key: Expression, *, otherwise: Expression
 
 
 def load_regrouping(connection: Connection, *, on: date | None = None) -> Regrouping:
-    """Return today's places; or else every grid by itself, in the community that it had `on` a day."""
+    """Return the regrouping for today's places.
+
+    With `on`, no grid is replaced by its successor, and each counts for the community that it had on that
+    day.
+    """
     changes, parents, has_moves, streets = connection.execute(_HISTORY, {"is_cut": on is not None}).one()
     return _regroup(changes or "[]", parents or "{}", on)._replace(has_moves=has_moves, streets=streets or {})
 
@@ -115,7 +119,8 @@ def _regroup(changes_json: str, parents_json: str, on: date | None) -> Regroupin
 def _find_heir(code: str, changes: list[GridChange], communities: Mapping[str, str]) -> str:
     """Return the community for which a community's cases without a grid count.
 
-    That is another one only if it has all the grids. After a split, nobody knows the part that they lay in.
+    That is another community only if it has taken over all the grids. After a split, nobody knows in which
+    part the cases lay.
     """
     if code in communities.values():
         return code

@@ -101,17 +101,17 @@ def find_matches(meaning: Meaning, text: str) -> tuple[str, ...]:
 
 
 def cut_excerpt(text: str, words: Collection[str]) -> str:
-    """Return a text's headline. If that shows no matching word in one line, start just before the first."""
+    """Return a text's headline if it shows a match, and otherwise an excerpt around the first match."""
     patterns = [re.compile(match_both_scripts(re.escape(word)), re.IGNORECASE) for word in words]
     title, headline = split_title(text)[0], build_headline(text)
 
     def find(within: str) -> int | None:
         return min((found.start() for each in patterns if (found := each.search(within))), default=None)
 
-    early, first = find(headline), find(text)
-    if first is None or (early is not None and (title or early <= 2 * _BEFORE_MATCH)):
+    in_headline, in_text = find(headline), find(text)
+    if in_text is None or (in_headline is not None and (title or in_headline <= 2 * _BEFORE_MATCH)):
         return headline
-    start = max(first - _BEFORE_MATCH, len(TITLE_LABEL + title) + 1 if title else 0)
+    start = max(in_text - _BEFORE_MATCH, len(TITLE_LABEL + title) + 1 if title else 0)
     return (f"{title}…{text[start:]}" if start else text)[:EXCERPT_CHARACTERS]
 
 

@@ -77,13 +77,13 @@ class SearchTerms(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def shape(self) -> SearchTerms:
-        """Blank terms for which the SQL is the same, but for its `params`."""
+        """Placeholder terms that give the same SQL, so that the statement can be cached."""
         words = tuple("000" if may_be_case_number(word) else "" for word in self.words)
         return SearchTerms(words=words, keys=("",) * len(self.keys))
 
     @property
     def params(self) -> dict[str, object]:
-        """All that the SQL of a search takes from the terms, by the name of the parameter."""
+        """The values of the search's SQL parameters, by name."""
         return {
             "keys": list(self.keys),
             # A pattern for LIKE; words have only letters and digits.

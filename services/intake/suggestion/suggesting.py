@@ -157,7 +157,7 @@ def load_categories_in_force(connection: Connection, today: date) -> dict[str, C
 
 
 def is_suggested(category: Category) -> bool:
-    """Return whether a category is suggested; beside a district's whole list, few built-in ones are."""
+    """Return whether a category may be suggested. Those under `OTHER_MATTERS` must be indispensable."""
     return OTHER_MATTERS not in category.groups or category.traits.is_indispensable
 
 

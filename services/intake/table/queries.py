@@ -113,12 +113,13 @@ def list_exported_cases(database: Database, principal: Principal, query: ListExp
         )
         numbers, now = load_own_numbers(connection), cell_now(connection)
         streets = load_regrouping(connection).streets
-        of_city = _read_tickets(connection, principal, query.case_ids)
+        ticket_fields = _read_tickets(connection, principal, query.case_ids)
     streets = {**streets, **{each: each for each in streets.values()}}
     rows = (_build_exported(each, categories, numbers, now=now) for each in shown)
     return ExportedCases(
         items=tuple(
-            replace(row, street=streets.get(row.community), **of_city.get(row.case_id, {})) for row in rows
+            replace(row, street=streets.get(row.community), **ticket_fields.get(row.case_id, {}))
+            for row in rows
         )
     )
 
@@ -281,7 +282,7 @@ def _build_exported(
 ) -> ExportedCase:
     row = ExportedCase(**_collect_fields(ExportedCase, shown))
     category = categories.get(row.category or "")
-    # Where the code stands today says nothing about an earlier meaning.
+    # Today's groups do not apply to a case from a time when the code meant something else.
     groups = category.groups if category and category.traits.meaning == (row.meaning or FIRST_MEANING) else ()
     group, subgroup, *_ = (*groups, None, None)
     return replace(

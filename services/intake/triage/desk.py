@@ -197,7 +197,7 @@ QUERIES = (answer(ListTriage, list_triage), answer(ListNearbyCases, list_nearby_
 
 
 def _assume_mentions(connection: Connection, cases: Sequence[Case]) -> list[Case]:
-    """Return the cases as they will be once classifying has accepted their mentioned places."""
+    """Return the cases as if they had been moved to the places that they mention."""
     codes = {each.place.mention.code for each in cases if each.place.mention}
     found = PlaceStore.find(connection, codes) if codes else {}
     communities = {code: each.parent if each.tier is Tier.GRID else code for code, each in found.items()}
@@ -228,7 +228,7 @@ def _apply_local_leads(
 
 
 def _join_words(case: Case) -> str:
-    """Return the typed text, followed by the transcripts that no person has replaced with her own words."""
+    """Return the typed text, followed by the transcripts of the recordings that nobody has typed up."""
     spoken = (each.transcript for each in case.unheard_recordings)
     return "\n".join(filter(None, (case.report.typed_text, *spoken)))
 

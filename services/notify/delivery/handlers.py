@@ -71,13 +71,14 @@ def hand_over(database: Database) -> int:
 
 
 def _add_waiting_reminders(due: list[DueDelivery], uow: UnitOfWork) -> list[DueDelivery]:
-    """Add the other reminders of whoever is sent one, so that they go early and none is held back."""
+    """Add the later reminders of everybody who is due one, so that all are sent together."""
     reminders = (each for each in due if each.template in ORDER_REMINDERS and not each.is_repeat)
     people = {each.person for each in reminders if _list_channels_to_try(each)}
     known = {(each.event_id, each.person) for each in due}
+    unsent = repository.lock_unsent(uow.connection, people, ORDER_REMINDERS) if people else []
     return due + [
         each._replace(due_at=min(each.due_at, uow.now))
-        for each in (repository.lock_unsent(uow.connection, people, ORDER_REMINDERS) if people else ())
+        for each in unsent
         if (each.event_id, each.person) not in known
     ]
 
@@ -182,7 +183,7 @@ def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
 
 
 def _combine_reminders(notices: list[Notice]) -> Notice:
-    """Combine reminders under the gravest one."""
+    """Combine reminders into one notice, which has the subject of the most serious."""
     listed = sorted(notices, key=lambda each: (ORDER_REMINDERS.index(each.template), each.notice_id))
     first, count = listed[0], len(listed)
     alike = len({each.number for each in listed if each.template == first.template})

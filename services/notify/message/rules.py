@@ -194,7 +194,7 @@ def _moves_to_another_grid(event: NotifiedEvent) -> bool:
 
 
 def _gives_danger_a_grid(event: NotifiedEvent) -> bool:
-    """Return whether a person has moved a danger; a move to an unconfirmed place comes with its own alarm."""
+    """Return whether a danger has moved to a confirmed grid. An unconfirmed one has its own alarm."""
     is_stated = isinstance(event, CaseEvent) and not event.place_unconfirmed
     return is_stated and _moves_to_another_grid(event) and _is_danger(event)
 

@@ -63,9 +63,10 @@ class UnreadReminders(Store[_Key, _Unread]):
 
 
 def gather_reminders(notes: Iterable[Note], event: NotifiedEvent, uow: UnitOfWork) -> Iterator[Note]:
-    """Yield the messages, except reminders that an unread one of the last hour counts.
+    """Yield the messages to store, folding reminders about one unit into a single message.
 
-    An urgent order keeps its own message.
+    If the person has an unread reminder about the unit from the last hour, its count is raised instead. An
+    urgent order always gets its own message.
     """
     assert uow.cause is not None, "an event is its own cause"
     for note in notes:

@@ -106,7 +106,7 @@ OWN_TEXTS: dict[Procedure, Texts] = {
 
 
 def reword(usual: Text, template: Template, figures: Iterable[str], *, is_named: bool) -> Text:
-    """Return a text in words that fit the procedure that its figures name, or else the `usual` one."""
+    """Return the text that is specific to the procedure named in `figures`, or else the `usual` text."""
     occasions = (*figures, "")
     procedure = next((each for each in OWN_TEXTS if each in occasions), None)
     if procedure is None:

@@ -79,7 +79,10 @@ def record_access(database: Database, context: Context, query: RecordAccess) -> 
 def write_record(
     database: Database, context: Context, query: RecordAccess, periods: PeriodKeys, *, quiet: timedelta
 ) -> None:
-    """Record the grants of accounts and those of the query, unless that only adds less than `quiet`."""
+    """Record the grants of all accounts, and the tokens and marks of the query.
+
+    If nothing has changed, the record is rewritten only once it is older than `quiet`.
+    """
     held: dict[str, Span | None] = dict.fromkeys(query.tokens)
     with database.writing(context) as uow:
         held |= dict.fromkeys(hash_grant(*row) for row in uow.connection.execute(_WAYS_IN))
@@ -96,10 +99,10 @@ def write_record(
 
 
 def withdraw_ended(database: Database, known: AccessRecord) -> Withdrawn:
-    """Take from a restored database the grants that have ended. Running this again changes nothing."""
+    """Remove from a restored database the grants that ended after its backup. Safe to repeat."""
     closed, demoted = set[UUID](), set[UUID]()
     with database.writing(Context.for_system()) as uow:
-        today, locked_out = to_local_day(uow.now), _withdraw_ways_in(known, uow)
+        today, locked_out = to_local_day(uow.now), _withdraw_credentials(known, uow)
         for account in staff_reads.list_open_accounts(uow.connection):
             account_id, before = account.account_id, staff.list_appointments(account)
             if _hash_open(account) in known.ended:
@@ -117,8 +120,8 @@ def withdraw_ended(database: Database, known: AccessRecord) -> Withdrawn:
         )
 
 
-def _withdraw_ways_in(known: AccessRecord, uow: UnitOfWork) -> set[UUID]:
-    """Withdraw the secrets that have ended; return the accounts that need a new invitation."""
+def _withdraw_credentials(known: AccessRecord, uow: UnitOfWork) -> set[UUID]:
+    """Withdraw the credentials that have ended; return the accounts that need a new invitation."""
     connection, locked_out = uow.connection, set[UUID]()
     for kind, account_id, value in connection.execute(_WAYS_IN).all():
         if hash_grant(kind, account_id, value) not in known.ended:
@@ -143,11 +146,13 @@ def _withdraw_ways_in(known: AccessRecord, uow: UnitOfWork) -> set[UUID]:
 
 
 def _collect_roles(account: Account, today: date) -> dict[str, Span]:
-    """Return the grants of an account's present and future roles."""
+    """Return the first and last day of each of an account's present and future roles, by its hash."""
     spans: dict[str, Span] = {}
     for each in staff.list_appointments(account):
+        if each.is_over(today):
+            continue
         first, last = each.first_day or date.min, each.last_day or date.max
-        for role in () if each.is_over(today) else each.roles:
+        for role in each.roles:
             grant = _hash_role(account, each, role)
             other = spans.get(grant, (first, last))
             spans[grant] = min(first, other[0]), max(last, other[1])
@@ -155,7 +160,7 @@ def _collect_roles(account: Account, today: date) -> dict[str, Span]:
 
 
 def _narrow(account: Account, known: AccessRecord, today: date) -> Iterator[Appointment]:
-    """Yield an account's appointments without the roles that have ended, and within their latest spans."""
+    """Yield an account's appointments without the roles that have ended, and cut to their recorded days."""
     for each in staff.list_appointments(account):
         if each.is_over(today):
             yield each
@@ -165,7 +170,8 @@ def _narrow(account: Account, known: AccessRecord, today: date) -> Iterator[Appo
         for role in each.roles:
             grant = _hash_role(account, each, role)
             first, last = known.held.get(grant) or (own_first, own_last)
-            first, last = max(first, own_first) if first > today else own_first, min(last, own_last)
+            first = max(first, own_first) if first > today else own_first
+            last = min(last, own_last)
             if grant not in known.ended and first <= last:
                 roles.setdefault((first, last), []).append(role)
         for (first, last), kept in roles.items():

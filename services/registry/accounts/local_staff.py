@@ -18,7 +18,7 @@ _IN_DEPARTMENTS = "WHERE closed_at IS NULL AND roles ? 'department'"
 
 
 def publish_staff_names(database: Database) -> None:
-    """Publish the names of each place whose staff differ from those last published, whatever the cause."""
+    """Publish the names of each place's staff, if they differ from those last published."""
     with database.reading() as connection:
         present = _list_names_by_place(connection)
         published = {
@@ -47,7 +47,9 @@ def _list_names_by_place(connection: Connection) -> dict[str, tuple[str, ...]]:
         for code in filter(None, places):
             names[code].add(account.display_name)
     areas = load_areas(connection)
-    for account, _ in AccountStore.read(connection, _IN_DEPARTMENTS, {}) if areas else ():
-        for street in areas.get(account.department or "", ())[:1]:
+    officers = AccountStore.read(connection, _IN_DEPARTMENTS, {}) if areas else []
+    for account, _ in officers:
+        if area := areas.get(account.department or ""):
+            street = area[0]
             names[street].add(account.display_name)
     return {code: tuple(sorted(each)) for code, each in names.items()}

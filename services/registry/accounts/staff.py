@@ -93,7 +93,7 @@ def close(account: Account, *, now: datetime, today: date) -> Account:
 
 
 def take_over(successor: Account, leaver: Account, *, appoint: bool, today: date) -> Account:
-    """Return the successor's account with the leaver's appointments, adding those it lacks only if `appoint`.
+    """Return the successor's account with the leaver's appointments. New ones are added only if `appoint`.
 
     Raises: AccountClosed; SuccessorElsewhere; SuccessorNotAppointed; Conflict if both are the same account.
     """

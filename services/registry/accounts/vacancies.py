@@ -27,7 +27,7 @@ _PLACES = sa.select(places.c.code, places.c.tier).where(
 
 
 def publish_vacancies(database: Database) -> None:
-    """Publish the vacancies if they differ from those last published, whatever the cause."""
+    """Publish the vacancies if they differ from those last published."""
     with database.reading() as connection:
         event = _find_vacancies(connection)
         published = PublishedVacancies.find(connection, [KEY]).get(KEY)
@@ -43,19 +43,21 @@ def _find_vacancies(connection: Connection) -> VacanciesChanged:
     tiers = {UNKNOWN_PLACE: None} | {row.code: row.tier for row in connection.execute(_PLACES)}
     above_grids = {code for code, tier in tiers.items() if tier != Tier.GRID}
     units = above_grids | set(connection.scalars(sa.select(departments.c.code)))
-    units -= {each.department for each in _filter(staff, Role.DEPARTMENT)}
-    units -= {each.community for each in _filter(staff, Role.CLERK, Role.COMMITTEE)}
+    units -= {each.department for each in _with_role(staff, Role.DEPARTMENT)}
+    units -= {each.community for each in _with_role(staff, Role.CLERK, Role.COMMITTEE)}
     # Whoever also works for a street office may not judge its work, so the centre has to stand in.
     areas = load_areas(connection)
-    judges = [each for each in staff if Role.DEPARTMENT not in each.roles or each.department not in areas]
-    grids = {code for each in _filter(judges, Role.GRID_WORKER) for code in (each.grid, *each.further_grids)}
+    impartial = [each for each in staff if Role.DEPARTMENT not in each.roles or each.department not in areas]
+    grids = {
+        code for each in _with_role(impartial, Role.GRID_WORKER) for code in (each.grid, *each.further_grids)
+    }
     return VacanciesChanged(
         grids=tuple(sorted(tiers.keys() - grids)),
-        windows=tuple(sorted(above_grids - {each.community for each in _filter(judges, Role.CLERK)})),
+        windows=tuple(sorted(above_grids - {each.community for each in _with_role(impartial, Role.CLERK)})),
         units=tuple(sorted(units)),
-        roles=tuple(role for role in sorted(CENTRE) if not _filter(staff, role)),
+        roles=tuple(role for role in sorted(CENTRE) if not _with_role(staff, role)),
     )
 
 
-def _filter(staff: Sequence[Account], *roles: Role) -> list[Account]:
+def _with_role(staff: Sequence[Account], *roles: Role) -> list[Account]:
     return [each for each in staff if any(role in each.roles for role in roles)]

@@ -28,7 +28,7 @@ class IssuedInvitation(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Ending(msgspec.Struct, frozen=True, kw_only=True):
-    """The end of a post as the account `by` has recorded it; somebody else has to confirm it."""
+    """The end of a post, which the account `by` has recorded and somebody else has to confirm."""
 
     at: datetime
     by: UUID | None

@@ -70,19 +70,29 @@ def decide_supervisors(message: DecideSupervisors, uow: UnitOfWork) -> Committee
 
 
 def _replace_or_wait(committee: Committee, chosen: Supervisors, uow: UnitOfWork) -> Committee:
-    """Put a list in force, unless it unseats a living supervisor or chair. Raises: Conflict."""
+    """Put a list of supervisors in force, or keep it for a second person to confirm.
+
+    It needs confirming if it removes a living supervisor or changes the chair, unless the caller is only
+    correcting their own recent entries.
+
+    Raises: Conflict.
+    """
     present = committee.supervisors
     if present is None:
         return replace_supervisors(committee, chosen, uow)
     if present.waiting is not None:
         raise Conflict("another list of supervisors waits; ask the district to confirm or drop it first")
     is_recent = present.recorded_at is not None and uow.now < present.recorded_at + TO_CORRECT_SLIP
-    slips = present.entered if is_recent and present.recorded_by == chosen.recorded_by else ()
-    seated = load_names(uow.connection, present.members).keys() - slips
-    if seated - {*chosen.members} or seated.intersection(present.members[:1]) - {chosen.members[0]}:
+    own_recent_entries = present.entered if is_recent and present.recorded_by == chosen.recorded_by else ()
+    seated = load_names(uow.connection, present.members).keys() - own_recent_entries
+    removed = seated - set(chosen.members)
+    replaced_chair = seated.intersection(present.members[:1]) - {chosen.members[0]}
+    if removed or replaced_chair:
         return replace(committee, supervisors=replace(present, waiting=chosen))
-    if slips:
-        chosen = replace(chosen, recorded_at=present.recorded_at, entered=(*slips, *chosen.entered))
+    if own_recent_entries:
+        chosen = replace(
+            chosen, recorded_at=present.recorded_at, entered=(*own_recent_entries, *chosen.entered)
+        )
     return replace_supervisors(committee, chosen, uow)
 
 

@@ -79,7 +79,7 @@ def _list_duties(committee: Committee, term: Term) -> Iterator[tuple[TodoKind, d
 
 
 def _find_endings(connection: Connection, _principal: Principal, _now: datetime) -> Iterator[Todo]:
-    """Yield the ends of posts that wait. Whoever recorded one keeps it too, to find a second person."""
+    """Yield a to-do for each end of a post that waits for confirmation, also to whoever recorded it."""
     waiting = [
         (committee, term, holder.person_id, holder.ending)
         for committee in list_committees(connection)

@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Sequence
-from operator import attrgetter
 
 from contracts.registry.views.facts import HomeTenure, Hukou
 from contracts.registry.views.lists import GridResidentNumbers, ResidentCounts, ResidentNumbers
@@ -28,7 +27,8 @@ def count_people(people: Iterable[SelectedPerson]) -> ResidentCounts:
 
 
 def _count_groups(people: Sequence[SelectedPerson]) -> ResidentNumbers:
-    facts, ages = (Counter(map(attrgetter(name), people)).items() for name in ("facts", "age"))
+    facts = Counter([each.facts for each in people]).items()
+    ages = Counter([each.age for each in people]).items()
     very_old = [each.facts for each in people if each.age >= _VERY_OLD]
     return ResidentNumbers(
         people=len(people),

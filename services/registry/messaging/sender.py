@@ -152,7 +152,7 @@ def _is_vendor_failure(outcome: Outcome) -> bool:
 
 
 def _apply_budgets(database: Database, channel: Channel, due: list[ClaimedDelivery]) -> dict[UUID, Outcome]:
-    """Return the outcomes of the deliveries for which their recipients have no room.
+    """Return the outcomes of the deliveries that would exceed a recipient's budget.
 
     Only one process at a time sends on a channel, so the counts cannot change meanwhile.
     """
@@ -164,7 +164,8 @@ def _apply_budgets(database: Database, channel: Channel, due: list[ClaimedDelive
     held = {}
     for each in sorted((each for each in due if not each.expired), key=_rank):
         found = (
-            hold_back(channel, each.notice, one, used=used[each.recipient_index]) for one, used in counts
+            hold_back(channel, each.notice, budget, used=used[each.recipient_index])
+            for budget, used in counts
         )
         if outcome := next(filter(None, found), None):
             held[each.delivery_id] = outcome
@@ -185,15 +186,15 @@ def _send_all(
     """Send what is not `held`, concurrently; a mailing is sent as one request, which costs far less CPU."""
     mailings: dict[UUID, dict[UUID, TextMessage]] = defaultdict(dict)
     for each in due:
-        is_sent = not each.expired and each.delivery_id not in held
-        if isinstance(each.content, TextMessage) and each.content.mailing and is_sent:
+        is_to_send = not each.expired and each.delivery_id not in held
+        if isinstance(each.content, TextMessage) and each.content.mailing and is_to_send:
             mailings[each.content.mailing][each.delivery_id] = each.content
     found: dict[UUID, Outcome | None] = dict(held)
     if (client := find_sms_client()) is not None:
         sent = threads.map(client.send_mailing, mailings, [[*each.values()] for each in mailings.values()])
         found |= {key: outcome for keys, outcome in zip(mailings.values(), sent, strict=True) for key in keys}
-    alone = threads.map(_send_one, [each for each in due if not found.get(each.delivery_id)])
-    return [found.get(each.delivery_id) or next(alone) for each in due]
+    sent_singly = threads.map(_send_one, [each for each in due if not found.get(each.delivery_id)])
+    return [found.get(each.delivery_id) or next(sent_singly) for each in due]
 
 
 def _send_one(delivery: ClaimedDelivery) -> Outcome:

@@ -13,10 +13,11 @@ from services.registry.reorganisation.tree import TreeChange
 
 
 class Offices:
-    """The departments after a plan.
+    """The departments and street offices as they will be after a reorganisation.
 
-    An office that ends goes on naming its street, so that it returns if the street does. `streets` has the
-    street of every office, and `heirs` the office or community that gets the staff of each one that ends.
+    A removed office keeps its street in its remit, so that it can be restored with the street. `streets` maps
+    each office to its street. `heirs` maps each removed office to the office or community that gets its
+    staff.
     """
 
     def __init__(
@@ -57,6 +58,7 @@ class Offices:
         return tuple(each.code for each in places if each and each.tier is Tier.STREET)
 
     def _follow_street(self, office: Department) -> Department:
+        """Remove an office whose streets have all ended; otherwise keep it, without the ended streets."""
         own = self._list_streets(office)
         if office.remit is None or all(
             code in self._tree.before and code in self._tree.after for code in own

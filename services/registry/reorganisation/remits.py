@@ -20,20 +20,20 @@ def redraw_remits(departments: Iterable[Department], tree: TreeChange) -> Iterat
     would then get the reports of another estate. A street that goes on stays in a remit, whatever it gains
     or loses.
     """
-    had, has = map(_group_buildings, tree.both)
+    buildings_before, buildings_after = map(_group_buildings, tree.both)
     for each in departments:
         if each.remit is None or each.removed:
             continue
         streets = {code for code in each.remit.places if _is_street(code, tree)}
         named = set(each.remit.places) - streets
         named |= {code for code, place in tree.before.items() if place.parent in streets - tree.after.keys()}
-        own = {building for code in named for building in had[code]}
-        places = {code for code in named | streets if code in tree.after and has[code] <= own}
+        own = {building for code in named for building in buildings_before[code]}
+        places = {code for code in named | streets if code in tree.after and buildings_after[code] <= own}
         for code in named:
-            for building in had[code]:
+            for building in buildings_before[code]:
                 # No wider than before, since the narrowest remit wins.
                 path = _get_path(building, tree.after)[_WIDEST_FIRST.index(tree.before[code].tier) :]
-                places.add(next(place for place in path if has[place] <= own))
+                places.add(next(place for place in path if buildings_after[place] <= own))
         if places != set(each.remit.places):
             yield replace(each, remit=replace(each.remit, places=tuple(sorted(places))))
 

@@ -77,7 +77,7 @@ def reassign(
 def _follow_office(
     account: Account, term: Appointment, tree: TreeChange, offices: Offices
 ) -> StaffMove | None:
-    """Return the move to the heir, for an appointment at a street office that ends."""
+    """Return where somebody moves whose street office ends; None if the office goes on."""
     heir = offices.heirs.get(term.department or "")
     if heir is None:
         return None

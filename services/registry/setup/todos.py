@@ -58,7 +58,7 @@ def _find_vacant_centres(connection: Connection, _principal: Principal, now: dat
 
 
 def _find_vacant_inspector(connection: Connection, _principal: Principal, now: datetime) -> Iterator[Todo]:
-    """Yield a to-do if nobody can take a case that accuses the dispatchers, or check their own work."""
+    """Yield a to-do if there is no inspector, who alone can take a case that accuses the dispatchers."""
     today = to_local_day(now)
     if not any(Role.INSPECTOR in each.as_of(today).roles for each in list_open_accounts(connection)):
         yield build_todo(TodoKind.VACANT_INSPECTOR, Role.INSPECTOR, get_day_start(today))

@@ -70,7 +70,7 @@ def correct_category(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
 
 
 def change_handling(event: CaseHandlingChanged, uow: UnitOfWork) -> None:
-    """更改办理方式: apply a dispatcher's choice to the case's order, and so to any that replaces it."""
+    """更改办理方式: save the new way of handling on the case's order; a replacing order inherits it."""
     record = uow.store(Cases).get(event.case_id)
     order = None if record is None else uow.store(Orders).get(record.order_id)
     if order is None:

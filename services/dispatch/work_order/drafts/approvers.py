@@ -27,7 +27,7 @@ class ChosenApprovers(TableStore[str, UnitApprovers], table=unit_approvers, upse
     """The chosen approvers, by unit."""
 
     def list_present(self, unit: str) -> tuple[UUID, ...]:
-        """Return those who work in the unit today."""
+        """Return the chosen approvers who still work in the unit."""
         return list_approvers(self.connection, unit) if self.get(unit) else ()
 
 

@@ -41,19 +41,21 @@ def find_passing_refusal(order: WorkOrder, community: str | None = None) -> Pass
 
 
 def needs_approval(order: WorkOrder, principal: Principal, approvers: Collection[UUID]) -> bool:
-    """Return whether the caller's answer is only a draft, given the `approvers` of her unit.
+    """Return whether the caller's answer must be approved, given the `approvers` of the caller's unit.
 
-    A community that works for a street always writes drafts. Software has no account, and never does.
+    A community that works for a street always needs approval. A department's software never does.
     """
     if find_own_party(principal, order) is None:
         return True
-    return bool(approvers) and principal.account not in (None, *approvers) and not order.is_emergency
+    if not approvers or principal.account is None or order.is_emergency:
+        return False
+    return principal.account not in approvers
 
 
 def pass_down(
     order: WorkOrder, command: PassDownOrder, *, is_street: bool, by: Caller, clock: Clock
 ) -> StepOutcome:
-    """转派: give the work to a community, or take it back. Another's draft is dropped.
+    """转派: give the work to a community, or take it back. A draft by anybody else is dropped.
 
     Raises: IllegalTransition, NotTheLead, Forbidden, Conflict, TextTooLong.
     """
@@ -124,7 +126,7 @@ def find_waiting_draft(order: WorkOrder, department: str, result_id: UUID) -> Dr
 def send_back(
     order: WorkOrder, command: SendDraftBack, *, may_approve: bool, by: Caller, clock: Clock
 ) -> StepOutcome:
-    """退回重办: return a draft to its author. A community whose time has passed gets a new one.
+    """退回重办: return a draft to its author. If a community's due time has passed, it gets a new one.
 
     Raises: IllegalTransition, Conflict, Forbidden, TextTooShort, TextTooLong.
     """

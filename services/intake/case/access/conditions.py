@@ -89,17 +89,17 @@ def may_read_original(visibility: Visibility) -> Condition:
 
 @lru_cache
 def is_in_audience(visibility: Visibility) -> Condition:
-    """Return the condition that the caller reads the report, or its redaction, of a case that she sees."""
+    """Return the condition that the caller may read the report, or its redaction, of a visible case."""
     staff = replace(visibility, reporter_id=None, department=None)
     audiences = defaultdict(list)
     for name, rules in AUDIENCES.items():
         audiences[staff.narrow_to(rules.reads)].append(name)
-    took_it = sa.and_(is_taken_by(visibility.reporter_id), ~IS_HIDDEN)
-    audience = sa.case((took_it, _USUAL_AUDIENCE), else_=_AUDIENCE)
+    is_taken_by_caller = sa.and_(is_taken_by(visibility.reporter_id), ~IS_HIDDEN)
+    audience = sa.case((is_taken_by_caller, _USUAL_AUDIENCE), else_=_AUDIENCE)
     places = (sa.or_(*_list_reasons(each)) & is_one_of(audience, names) for each, names in audiences.items())
     as_staff = sa.true() if all(each.district for each in audiences) else sa.or_(*places)
     if visibility.department is not None:
-        # She may see it only as its rescuer.
+        # The caller may be seeing a hidden case only as its rescuer, which gives no right to read it.
         as_staff &= is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=sa.false())
     return sa.or_(_is_own(visibility), as_staff)
 
@@ -128,7 +128,7 @@ def is_co_handled_by(department: str) -> Condition:
 
 
 def is_handled_by(visibility: Visibility) -> Condition:
-    """Return the condition that the caller has a case as its lead or co-handler, and is not barred."""
+    """Return the condition that the caller's unit leads or co-handles a case, and is not barred from it."""
     if (department := visibility.department) is None:
         return sa.false()
     is_handler = equals(c.lead, department) | is_co_handled_by(department)
@@ -136,12 +136,14 @@ def is_handled_by(visibility: Visibility) -> Condition:
     if department in {COMMUNITY_WORK, GUIDANCE_CENTRE}:
         is_barred = sa.true() if department == COMMUNITY_WORK else inline(Role.DISPATCHER) == ACCUSED_ROLE
         is_allowed = sa.or_(is_barred.is_not(sa.true()), _IS_RESCUE, is_one_of(c.state, UNRESOLVED))
-    alone = visibility.narrow_to(set())
-    return is_handler & is_not_hidden_from(alone, _RESTRICTION, is_call=IS_CALL, is_handler=is_allowed)
+    without_staff_roles = visibility.narrow_to(set())
+    return is_handler & is_not_hidden_from(
+        without_staff_roles, _RESTRICTION, is_call=IS_CALL, is_handler=is_allowed
+    )
 
 
 def is_overseen_by(visibility: Visibility) -> Condition:
-    """Return the same as `Visibility.oversees`."""
+    """Return the condition that a street office may read a case in its area; see `Visibility.oversees`."""
     if not visibility.area:
         return sa.false()
     is_place_confirmed = text_at(c.mention, "code").is_distinct_from(c.grid)
@@ -165,6 +167,7 @@ def select_joined_in_secret(visibility: Visibility) -> Query:
 
 
 def _is_kept_from_session(visibility: Visibility) -> Condition:
+    """Return the SQL for `Visibility.is_kept_from_session`."""
     ids, until = visibility.secrets, visibility.secrets_after
     is_unlisted = sa.false() if ids is None else ~equals_any(c.case_id, ids)
     is_earlier = sa.false() if until is None else c.reported_at <= until
@@ -172,6 +175,7 @@ def _is_kept_from_session(visibility: Visibility) -> Condition:
 
 
 def _list_reasons(visibility: Visibility) -> list[Condition]:
+    """Return the conditions of which any one makes a case visible, unless it is withheld."""
     if visibility.district:
         return [sa.true()]
     found = [equals(c[column], value) for column, value in list_grants(visibility)]
@@ -195,7 +199,7 @@ def _is_own(visibility: Visibility) -> Condition:
 
 
 def _is_not_withheld(visibility: Visibility) -> Condition:
-    """Return the condition that neither a case's restriction nor the caller's session keeps it from her."""
+    """Return the condition that a case is hidden neither by its restriction nor from this session."""
     account = visibility.reporter_id
     is_shown = is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=sa.false())
     is_shown |= is_handled_by(visibility)

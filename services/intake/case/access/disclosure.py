@@ -72,15 +72,19 @@ _REDACTION = WHOLE._replace(access=Access.REDACTED)
 
 
 def is_kept_from_session(principal: Principal, case: Case) -> bool:
-    """Return whether a case is hidden from its own reporter, because the session may not be hers."""
+    """Return whether a case is hidden from its reporter, because somebody else may use the session."""
     return get_visibility(principal).is_kept_from_session(case.access_scope)
 
 
 def find_any_disclosure(principal: Principal, case: Case, *, supports: bool = False) -> Disclosure | None:
-    """Return how much of a case the caller may see in any role, or if she `supports` it; else None."""
-    found = find_disclosure(principal, case) or _find_unit_disclosure(principal, case)
-    if found is not None or not supports or is_kept_from_session(principal, case):
+    """Return how much of a case the caller may see in any role, or None if nothing.
+
+    `supports` says that the caller has joined the case as a supporter, and so may follow its progress.
+    """
+    if found := find_disclosure(principal, case) or _find_unit_disclosure(principal, case):
         return found
+    if not supports or is_kept_from_session(principal, case):
+        return None
     return None if case.restriction.is_hidden and principal.has(*STAFF) else OF_OTHER_RESIDENTS
 
 
@@ -95,10 +99,9 @@ def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
     if not get_visibility(principal).sees(case.access_scope):
         return None
     if not _is_reader(principal, case):
-        called_out = _REDACTION._replace(results=False)
-        return _find_unit_disclosure(principal, case) or (
-            called_out if _is_called_out(principal, case) else OF_OTHER_RESIDENTS
-        )
+        if as_unit := _find_unit_disclosure(principal, case):
+            return as_unit
+        return _REDACTION._replace(results=False) if _is_called_out(principal, case) else OF_OTHER_RESIDENTS
     exactly = may_see_location(principal, case.access_scope)
     if may_read(principal, case):
         return WHOLE._replace(
@@ -107,12 +110,10 @@ def find_disclosure(principal: Principal, case: Case) -> Disclosure | None:
             papers=_may_see_papers(principal, case),
         )
     is_shared = _is_called_out(principal, case) or (case.redaction is not None and case.redaction.place)
-    at_centre = case.restriction.keeps_result_at_centre(case.classification.urgency) and not principal.has(
-        Role.HOTLINE
-    )
-    return find_department_disclosure(principal, case) or _REDACTION._replace(
-        exactly=exactly and is_shared, results=not at_centre
-    )
+    is_kept_at_centre = case.restriction.keeps_result_at_centre(case.classification.urgency)
+    sees_results = not is_kept_at_centre or principal.has(Role.HOTLINE)
+    redacted = _REDACTION._replace(exactly=exactly and is_shared, results=sees_results)
+    return find_department_disclosure(principal, case) or redacted
 
 
 def find_department_disclosure(principal: Principal, case: Case) -> Disclosure | None:
@@ -130,7 +131,8 @@ def find_department_disclosure(principal: Principal, case: Case) -> Disclosure |
         return _REDACTION._replace(exactly=_is_location_shared(case))
     if is_local and (case.is_personal_danger or case.privacy.unread):
         return _REDACTION
-    return WHOLE._replace(access=Access.MASKED, held_words=not (held and (held.name_post or is_local)))
+    hides_held_words = held is not None and (held.name_post or is_local)
+    return WHOLE._replace(access=Access.MASKED, held_words=not hides_held_words)
 
 
 def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Disclosure | None:
@@ -193,7 +195,7 @@ def _find_area_disclosure(principal: Principal, case: Case) -> Disclosure | None
 
 
 def _mask_numbers(case: Case) -> Case:
-    # A utility would know an anonymous reporter by her account.
+    # A customer number would tell a utility who an anonymous reporter is.
     report, mask = case.report, partial(mask_numbers, keep_accounts=not case.report.anonymous)
     return case.with_changes(
         text=mask(report.text),
@@ -255,10 +257,9 @@ def _hide_held_text(case: Case) -> Case:
 def _is_passed_to(principal: Principal, case: Case) -> bool:
     """Return whether the caller's community does the work on the current order, which must not be private."""
     passed = case.interests.passed_order
-    is_current = passed is not None and passed.order_id == case.work.order_id
-    return bool(
-        passed and is_current and principal.works_for(passed.community) and not case.restriction.is_private
-    )
+    if passed is None or passed.order_id != case.work.order_id:
+        return False
+    return principal.works_for(passed.community) and not case.restriction.is_private
 
 
 def _is_reader(principal: Principal, case: Case) -> bool:

@@ -39,6 +39,7 @@ def keep_fields(case: Case, names: tuple[str, ...]) -> Case:
 
 @cache
 def _find_blanks(kept: tuple[str, ...]) -> dict[str, object]:
+    """Return the default value of every field of a case that is not `kept`; None if it has no default."""
     kinds: list[Any] = [Case, *PARTS.values()]
     fields = (each for kind in kinds for each in msgspec.structs.fields(kind))
     hidden = (each for each in fields if each.name not in kept and each.name not in PARTS)

@@ -42,7 +42,7 @@ def list_next_roles(case: Case) -> tuple[By, ...]:
 
 
 def is_work_of_own_street(case: Case, principal: Principal) -> bool:
-    """Return whether the caller works for a street office, and that or one of its communities has led."""
+    """Return whether the case was led by the caller's street office, or by one of its communities."""
     return case.place.community in principal.area and case.work.lead in {principal.department, COMMUNITY_WORK}
 
 
@@ -53,11 +53,12 @@ def _choose_usual_role(role: Role, *, at_centre: bool) -> Role:
 def _add_stand_ins(usual: Role, case: Case, interested: tuple[Role, ...]) -> tuple[By, ...]:
     """Return the usual role, followed by the centre's roles that may stand in for it.
 
-    A stand-in is added if somebody in the role did the work or made the report, because that person may not
-    do this step and may have no colleague who could. It takes the place of a role that nobody holds.
+    `interested` are the roles of those who did the work or made the report. Such a person may not take this
+    step and may have no colleague who could, so the next role is added. Vacant roles are left out.
     """
     roles = list(dict.fromkeys(map(case.restriction.acting, (usual, Role.DISPATCHER, Role.INSPECTOR))))
     held = [each for each in roles if each not in case.interests.vacant_roles] or roles
-    last = next((each for each in held if each not in interested), None)
+    first_impartial = next((each for each in held if each not in interested), None)
     # If all may be barred, the step also waits for whoever gets a vacant post.
-    return tuple(map(By, roles if last is None else held[: held.index(last) + 1]))
+    allowed = roles if first_impartial is None else held[: held.index(first_impartial) + 1]
+    return tuple(map(By, allowed))

@@ -59,16 +59,16 @@ def _strip_remark(name: str) -> str:
 def _compile_names(accounts: tuple[str, ...]) -> re.Pattern[str]:
     """Return the pattern for the names of accounts, which may have a remark or blanks: `王 芳（代班）`."""
     names = [_strip_remark(each) for each in accounts]
-    chinese = {
-        part for name in names for each in (fold_text, fold_name) for part in _CHINESE.findall(each(name))
-    }
+    spellings = [fold(name) for name in names for fold in (fold_text, fold_name)]
+    chinese = {part for spelling in spellings for part in _CHINESE.findall(spelling)}
     # Nothing says whether a surname has one character or two, as 欧阳 has.
     surnames = "|".join({name[:length] for name in chinese for length in (1, 2)})
     given = "|".join({name[-2:] for name in chinese})
+    latin = [fold_text(name).split() for name in names if not _CHINESE.search(fold_name(name))]
     forms = [
         rf"(?<![a-z]){r'\s*'.join(map(re.escape, words))}(?![a-z])"
-        for name in names
-        if not _CHINESE.search(fold_name(name)) and len("".join(words := fold_text(name).split())) > 1
+        for words in latin
+        if len("".join(words)) > 1
     ]
     if chinese:
         forms += [

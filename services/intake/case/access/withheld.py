@@ -26,7 +26,7 @@ def list_withheld(case: Case, disclosure: Disclosure) -> tuple[CasePart, ...]:
 
 
 def find_readers_of_withheld(case: Case, disclosure: Disclosure) -> dict[CasePart, Role]:
-    """Return a role that reads each withheld part; the case's department if none of the staff does."""
+    """Return, for each withheld part, a role that may read it; `DEPARTMENT` if no staff role may."""
     parts = list_withheld(case, disclosure)
     if not parts:
         return {}

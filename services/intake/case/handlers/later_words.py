@@ -96,10 +96,11 @@ def add_reason(said: AddText, uow: UnitOfWork) -> CaseReceipt:
 def allow_takeover(handler: Handler) -> Handler:
     """Wrap a handler so that a feature may handle the command in its place."""
 
-    def handle(said: Any, uow: UnitOfWork) -> CaseReceipt:
-        return next(filter(None, (take(said, uow) for take in TAKE_OVER.collect())), None) or handler(
-            said, uow
-        )
+    def handle(command: Any, uow: UnitOfWork) -> CaseReceipt:
+        for take_over in TAKE_OVER.collect():
+            if receipt := take_over(command, uow):
+                return receipt
+        return handler(command, uow)
 
     return handle
 

@@ -123,27 +123,32 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _choose_place(command: commands.ReportCase, uow: UnitOfWork) -> str | None:
-    """Return the code of a report's place; without one, that of a clerk's community or the unknown place."""
+    """Return the code of a report's place. It defaults to a clerk's community, or the unknown place."""
     if command.grid_code or command.building or command.household:
         return command.grid_code
     is_window = uow.principal.has(Role.CLERK) and not uow.principal.has(Role.HOTLINE)
-    return (is_window and uow.principal.scope.get("community")) or UNKNOWN_PLACE
+    community = uow.principal.scope.get("community") if is_window else None
+    return community or UNKNOWN_PLACE
 
 
 def _add_mention(context: ReportContext, mention: PlaceMention | None, uow: UnitOfWork) -> ReportContext:
-    """Add a mention with the code that its case would get, unless it adds nothing to the known place."""
+    """Add the place that a report mentions to its context, unless the known place lies within it."""
     area, known = find_area(uow, mention.code) if mention else None, context.grid
     if mention is None or area is None or known is None:
         return context
     if mention.source is not MentionSource.HOME and area.code in list_codes_around(uow, known.code):
         return context
-    # The dispatcher must be warned of words that name the staff whom she would let read them.
+    # The staff of the mentioned place would read the report too, so it is screened for their names.
     screened = msgspec.structs.replace(known, staff=(*known.staff, *area.staff))
     return context._replace(grid=screened, mention=msgspec.structs.replace(mention, code=area.code))
 
 
 def _join(case: Case, timeline: Sequence[Entry], *, chosen: UUID | None, uow: UnitOfWork) -> Outcome | None:
-    return next(filter(None, (join(case, timeline, chosen, uow) for join in JOIN_REPORT.collect())), None)
+    """Let a feature attach a new report to an incident; return None if none does."""
+    for join in JOIN_REPORT.collect():
+        if outcome := join(case, timeline, chosen, uow):
+            return outcome
+    return None
 
 
 def _is_complaint_category(code: str | None, uow: UnitOfWork) -> bool:
@@ -277,7 +282,7 @@ def archive(command: commands.ArchiveCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def note_passing(event: WorkOrderPassedDown, uow: UnitOfWork) -> None:
-    """转派: remember which community may read a case for its street. This is no step of the case."""
+    """转派: record the community to which a street has passed the order, so that it may read the case."""
     case = load_for_event(uow, event.case_id)
     passed = PassedOrder(event.order_id, event.passed_to) if event.passed_to else None
     interests = replace(case.interests, passed_order=passed)
@@ -338,7 +343,7 @@ def load_report_context(
 ) -> ReportContext:
     """Look up the place and the category of a new case, and allocate its case number.
 
-    Without `any_level`, the case needs a community's staff, so a place above a community is not found.
+    A street or the district is accepted as the place only with `any_level`.
     """
     area = None if place_code is None else find_area(uow, place_code)
     grid = area if area and (any_level or area.is_local) else None

@@ -215,6 +215,7 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
     is_routine = case.danger.status is DangerStatus.SUSPECTED and issubclass(
         emits, CaseClassified | CaseCategoryCorrected
     )
+    is_danger = case.danger.is_active and not is_routine
     return make(
         case_id=case.case_id,
         number=case.number,
@@ -227,8 +228,8 @@ def build_event(emits: type[Payload], case: Case, at: datetime, event_fields: Va
         reporter_id=case.report.reporter_id,
         submitter_id=case.report.submitter_id or UNSET,
         at=at,
-        danger=case.danger.is_active and not is_routine,
-        possible=(case.danger.is_active and not (is_routine or case.certain)) or UNSET,
+        danger=is_danger,
+        possible=(is_danger and not case.certain) or UNSET,
         place_unconfirmed=case.is_place_unconfirmed or UNSET,
         watch_alarm=case.is_watch_alarm or UNSET,
         restriction=case.restriction,

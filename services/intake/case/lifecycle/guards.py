@@ -550,7 +550,7 @@ def require_known_new_grid(facts: GuardInput) -> None:
 
 
 def keep_lead_within_place(facts: GuardInput) -> None:
-    """The lead chooses only within the place that it was given. Raises: Invalid."""
+    """The lead may only narrow the case's place, and not move the case out of it. Raises: Invalid."""
     new, place = facts.get_request(NewPlace), facts.case.place
     given = place.narrowed_from or place.grid
     if facts.by is By.DEPARTMENT and "grid" in new.changed and given not in {UNKNOWN_PLACE, *new.around}:

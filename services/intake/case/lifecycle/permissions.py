@@ -81,7 +81,7 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
 
 
 def _may_narrow_as_lead(case: Case, principal: Principal) -> bool:
-    """Return whether the caller leads an ordinary case that it got without a grid, and has no wider right."""
+    """Return whether the caller may correct the place only as the lead of a case that came without a grid."""
     is_wide = case.place.grid == case.place.community or case.place.narrowed_from is not None
     is_ordinary = not (case.is_private_matter or case.privacy.held or case.is_incident)
     return is_wide and is_ordinary and is_lead(case, principal) and not principal.has(By.DISPATCHER)

@@ -48,10 +48,11 @@ def awaits_papers_of_the_dead(facts: GuardInput) -> bool:
 
 
 def has_its_reporter_back(facts: GuardInput) -> bool:
-    """The absence that ended the wait is over, and the papers or the answer are still missing."""
+    """The reporter is no longer absent, and still owes papers or an answer."""
     case, application = facts.case, get_application(facts.case)
-    lacks = case.report.question_open or bool(application and application.missing and application.to_check)
-    return lacks and not (is_reporter_absent(case) or is_secret(case) or case.danger.is_active)
+    lacks_papers = bool(application and application.missing and application.to_check)
+    is_owed = case.report.question_open or lacks_papers
+    return is_owed and not (is_reporter_absent(case) or is_secret(case) or case.danger.is_active)
 
 
 def has_lost_its_applicant(facts: GuardInput) -> bool:

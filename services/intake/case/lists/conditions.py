@@ -257,7 +257,10 @@ def _has_sought_number(listing: Listing) -> Condition:
 
 
 def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
-    """Yield the conditions that let a search find a case which the caller may not read only by its number."""
+    """Yield the conditions that keep a search from matching text that the caller may not read.
+
+    Such a case can still be found by its number.
+    """
     visibility, sought = listing.visibility, listing.filters.sought
     if sought is not None and visibility.department == COMMUNITY_WORK:
         is_held = sa.and_(c.lead == inline(COMMUNITY_WORK), json_at(c.privacy, "unread") == inline("true"))

@@ -58,7 +58,7 @@ def list_desks(principal: Principal) -> dict[Desk, Listing]:
 
 
 def build_listing(visibility: Visibility, filters: Filters) -> Listing:
-    """Return the list of the visible cases that pass the filters. A street has no work from its area."""
+    """Return the listing for a desk. It leaves out the cases that a street office only oversees."""
     visibility = msgspec.structs.replace(visibility, area=())
     return Listing(visibility=visibility, places=visibility, filters=filters, order=PageOrder.OLDEST)
 

@@ -57,9 +57,9 @@ def read_page(connection: Connection, listing: Listing, *, behind: Cursor | None
         for time_range in _list_time_ranges(connection, listing, behind):
             add(_select_by_keys(shape, is_later=is_later, by_time=True), behind, time_range.tags)
             if listing.short and len(found) < limit:
-                add(
-                    _select_in_order(shape, is_later=True), Cursor(time_range.ends, _LOWEST_ID, listing.order)
-                )
+                # Few of the list's cases are older, so reading them all is cheaper than using the index.
+                rest = Cursor(time_range.ends, _LOWEST_ID, listing.order)
+                add(_select_in_order(shape, is_later=True), rest)
             if listing.short or len(found) == limit:
                 break
     return found
@@ -129,9 +129,9 @@ def _list_time_ranges(connection: Connection, listing: Listing, behind: Cursor |
     first, last = connection.execute(_FIRST_AND_LAST).one()
     if first is None:
         return []
-    forth = listing.order is PageOrder.OLDEST
-    here, end = (first, last) if forth else (last, first)
-    return split_time_ranges(behind.reported_at if behind else here, end, forth=forth)
+    is_ascending = listing.order is PageOrder.OLDEST
+    start, end = (first, last) if is_ascending else (last, first)
+    return split_time_ranges(behind.reported_at if behind else start, end, forth=is_ascending)
 
 
 _DUE_TIMES = (

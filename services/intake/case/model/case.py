@@ -449,7 +449,7 @@ def build_case(**fields: Any) -> Case:
 
 
 def copy_fields(case: Case, names: tuple[str, ...]) -> dict[str, Any]:
-    """Return the values of those of the named fields that a case has, in any part or in its danger."""
+    """Return the named fields of a case, from whichever part holds each. Unknown names are skipped."""
     return {name: get(case) for name, get in _find_getters(names)}
 
 

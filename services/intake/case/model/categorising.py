@@ -12,7 +12,7 @@ from services.intake.reference.values import Category
 
 
 def copy_category(category: Category | None) -> dict[str, Any]:
-    """Return the fields of a case that has this category, as it is defined now, or that has none."""
+    """Return the fields that a case copies from its category; all are None without a category."""
     if category is None:
         return dict.fromkeys(Classification.__struct_fields__)
     return {

@@ -94,7 +94,7 @@ def list_own_reports(database: Database, principal: Principal, query: ListOwnRep
 
 
 def find_joined_in_secret(connection: Connection, principal: Principal) -> set[UUID]:
-    """Return the main cases of the reports that are kept from the caller's session."""
+    """Return the ids of the cases into which reports that this session may not open were merged."""
     visibility = get_visibility(principal)
     return set(connection.scalars(select_joined_in_secret(visibility))) if visibility.is_limited else set()
 
@@ -102,10 +102,10 @@ def find_joined_in_secret(connection: Connection, principal: Principal) -> set[U
 def list_withheld_cases(
     database: Database, principal: Principal, _query: ListWithheldCases
 ) -> tuple[UUID, ...]:
-    """Return the cases that the caller has reported or supports, and that her session does not open."""
+    """Return the cases that the caller has reported or supports, but may not open in this session."""
     limited = get_visibility(principal)
-    whole = msgspec.structs.replace(limited, secrets=None, secrets_after=None)
-    withheld = sa.select(cases.c.case_id).where(is_visible(whole), is_visible(limited).is_not(sa.true()))
+    unlimited = msgspec.structs.replace(limited, secrets=None, secrets_after=None)
+    withheld = sa.select(cases.c.case_id).where(is_visible(unlimited), is_visible(limited).is_not(sa.true()))
     with database.reading() as connection:
         return tuple(connection.scalars(withheld))
 

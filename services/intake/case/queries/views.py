@@ -63,6 +63,7 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
         case.state, extras.wait, due_at=case.work.due_at, provisional=case.work.due_provisional
     )
     is_own_danger = case.danger.is_active and case.is_reported_by(principal.account)
+    closed_at = case.ending.closed_at
     shown = copy_fields(case, CaseView.__struct_fields__)
     shown |= {
         "traits": msgspec.UNSET if case.classification.category is None else case.traits,
@@ -86,9 +87,7 @@ def build_view(case: Case, principal: Principal, disclosure: Disclosure, extras:
         "attempts": len(case.work.attempts),
         "tried": case.work.attempts,
         "released_picture": case.released_photo and case.released_photo.media_id,
-        "reopen_until": case.ending.closed_at + REOPENING_PERIOD
-        if case.state is State.CLOSED and case.ending.closed_at
-        else None,
+        "reopen_until": closed_at + REOPENING_PERIOD if case.state is State.CLOSED and closed_at else None,
     }
     return CaseView(**shown | due._asdict())
 
@@ -187,17 +186,16 @@ def build_timeline_view(
         entries = [_hide_held_text(each) if each.at >= held.since else each for each in entries]
     if case.report.anonymous:
         entries = [window_code.remove_flag(each) for each in entries]
-    circles, account = (
-        (_find_circles(principal, case), principal.account) if principal else (AS_REPORTER, None)
-    )
+    circles = _find_circles(principal, case) if principal else AS_REPORTER
+    account = principal.account if principal else None
     shows_checks = disclosure.access is Access.REDACTED and _was_never_open(case, entries)
-    of_checks = disclosure._replace(access=Access.MASKED) if shows_checks else disclosure
+    check_disclosure = disclosure._replace(access=Access.MASKED) if shows_checks else disclosure
     # Every check of a dispute is a follow-up, though older entries do not say so.
     is_dispute = case.procedure is Procedure.DISPUTE or get_record(case).mediation is not None
     return tuple(
         build_entry_view(
             each,
-            of_checks if _is_check_by_another(case, each) else disclosure,
+            check_disclosure if _is_check_by_another(case, each) else disclosure,
             circles | AS_HANDLER if account is not None and each.actor == account else circles,
             is_follow_up=is_dispute or timeline_details.FOLLOW_UP in each.detail,
         )
@@ -229,7 +227,7 @@ def build_entry_view(
 
 
 def _find_circles(principal: Principal, case: Case) -> frozenset[Readers]:
-    """Return the circles of readers to which a reader of a case belongs; a party is never staff in it."""
+    """Return the groups of `Readers` that the caller is in. A party to the case never counts as staff."""
     if any(
         each.person_id == principal.account and each.part is PersonPart.PARTY
         for each in get_record(case).persons

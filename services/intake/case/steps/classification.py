@@ -26,9 +26,9 @@ from services.refusals import DepartmentAccused
 def waits_for_dispatcher(case: Case) -> bool:
     """Return whether a report needs a dispatcher, and must not be classified by rule.
 
-    A complaint, a petition's review and a danger without directions always need a dispatcher. A danger or
-    what resembles one, a confidential or spoken report, and a report that may accuse staff need one unless
-    they are urgent.
+    A complaint, a petition's review and a danger without directions always do. These do unless they are
+    urgent: a danger or a report that resembles one, a confidential or spoken report, and a report that may
+    accuse staff.
     """
     is_delicate = case.danger.needs_reader or case.confidential or case.unheard or case.may_accuse_unread
     if case.is_complaint or case.recused or case.lacks_directions:

@@ -40,14 +40,13 @@ def correct_place(
 ) -> Outcome:
     """更正地点: correct the location. The timeline names the changed fields, but no address or point.
 
-    `around` are the codes of the new area and of the places above it. Naming a place settles a mention.
+    `around` are the codes of the new area and of the places above it. Choosing an area clears the mention.
     """
     actor = authorize_actor(case, Step.CORRECT_PLACE, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
     point = validation.clean_point(command.point)
-    requested = _compute_place(
-        case, command, command.grid_code and (grid.code if grid else command.grid_code), point
-    )
+    code = grid.code if grid and command.grid_code else command.grid_code
+    requested = _compute_place(case, command, code, point)
     if command.grid_code:
         requested["mention"] = None
     changes = {name: new for name, new in requested.items() if new != getattr(case.place, name)}
@@ -72,17 +71,17 @@ def _compute_place(
     """Return all fields that say where a case is after a correction. Raises: Invalid."""
     typed = None if command.address is None else validation.clean_address(command.address)
     grid = code or case.place.grid
-    former = "" if case.place.building is None else case.place.building.name.zh
+    building_name = "" if case.place.building is None else case.place.building.name.zh
     if command.building:
         if not command.found_place:
             raise Invalid("this building is not found; choose it from the list", field="building")
-        rest = case.place.address.removeprefix(former).strip() if typed is None else typed
+        rest = case.place.address.removeprefix(building_name).strip() if typed is None else typed
         return {**compute_place(command.found_place, rest, point or case.place.point), "grid": grid}
     address = case.place.address if typed is None else typed
     fields: dict[str, object] = {"point": point or case.place.point, "address": address, "grid": grid}
     if grid != case.place.grid:
         fields["watch_building"] = None
-    if grid != case.place.grid or (address != case.place.address and former not in address):
+    if grid != case.place.grid or (address != case.place.address and building_name not in address):
         return fields | {"building": None, "household": None}
     return fields if address == case.place.address else fields | {"household": None}
 

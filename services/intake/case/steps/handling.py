@@ -14,12 +14,13 @@ from services.intake.case.model.states import FOLLOWED_UP, State, Step
 
 
 def change_handling(case: Case, command: ChangeHandling, principal: Principal, *, now: datetime) -> Outcome:
-    """更改办理方式: a dispatcher chooses the other way, with a reason. Raises: Invalid."""
+    """更改办理方式: switch between work on site and a written answer, with a reason. Raises: Invalid."""
     actor = authorize_actor(case, Step.CHANGE_HANDLING, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
     row = check_step(case, Step.CHANGE_HANDLING, actor, text=reason)
-    # A result that waits for its check is not taken as written, whatever has become of a danger since.
-    if command.written == (case.is_written and case.state is not State.ANSWERED):
+    # A case that waits for its check counts as handled on site, even if its danger has been dismissed since.
+    is_written = case.is_written and case.state is not State.ANSWERED
+    if command.written == is_written:
         raise Invalid("the case is handled in this way already; choose the other", field="written")
     changes: dict[str, object] = {"asks_written": command.written}
     event_fields: dict[str, object] = {"department" if row.target in FOLLOWED_UP else "lead": case.work.lead}

@@ -47,9 +47,9 @@ def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> 
 
 
 def lacks_lead(case: Case, category: Category) -> bool:
-    """Return whether neither category nor place says who leads a case. A danger is never held up for that."""
-    is_open = category.is_unassigned and not case.danger.is_active
-    return is_open and choose_lead(case, category, usual=GUIDANCE_CENTRE) == GUIDANCE_CENTRE
+    """Return whether neither the category nor the place gives a case a lead. Always false for a danger."""
+    is_unassigned = category.is_unassigned and not case.danger.is_active
+    return is_unassigned and choose_lead(case, category, usual=GUIDANCE_CENTRE) == GUIDANCE_CENTRE
 
 
 def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
@@ -94,7 +94,7 @@ def is_blamed(local: LocalLead, texts: Iterable[str]) -> bool:
 
 
 def finds_fault(text: str) -> bool:
-    """Return whether a text has words of blame, whomever they are about."""
+    """Return whether a text blames anybody."""
     return bool(_BLAME.search(text))
 
 

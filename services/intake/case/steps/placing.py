@@ -36,7 +36,7 @@ def compute_place(chosen: ChosenPlace | None, address: str, point: Point | None)
 
 
 def accept_place(case: Case, area: Area | None) -> Case:
-    """Return a case that lies in `area`, or else where it was, and has no mention left."""
+    """Return the case moved to `area`, if one is given, and with its mention cleared."""
     if area is None or area.code == case.place.grid:
         return case.with_changes(mention=None)
     return case.with_changes(

@@ -54,12 +54,12 @@ _NO_SIGN = (
 class ReportContext(NamedTuple):
     """The data looked up for a new case: its number, place and category.
 
-    `mention` is a place that its words name, and that nobody has accepted.
-    `recognised` is the danger found in its text, and `resembles_danger` is true for a near miss. `is_rescue`
-    says whether the category's department can rescue. `join` attaches a case with this timeline to
-    an open incident, if one matches.
+    `mention` is a place that the text names, and that nobody has confirmed. `recognised` is the danger found
+    in the text, and `resembles_danger` is true for a near miss. `is_rescue` says whether the category's
+    department can rescue.
+
     `form_of_staff` is true if staff wrote the text, as in an application; such a case does not wait for the
-    centre.
+    centre. `join` attaches the case to an open incident, if one matches.
     """
 
     number: str = ""

@@ -40,11 +40,11 @@ def screen_report(case: Case, staff: tuple[str, ...]) -> Case:
     """
     if not is_from_public(case):
         return case
-    has_post = case.privacy.names_post or names_post(case.report.text) or _names_staff(case, staff)
-    is_doubtful = case.classification.category is None or has_post or case.unheard
+    names_staff = case.privacy.names_post or names_post(case.report.text) or _names_staff(case, staff)
+    is_doubtful = case.classification.category is None or names_staff or case.unheard
     unread = is_doubtful and case.classification.urgency is not Urgency.URGENT
     blames = case.privacy.blames_street or _blames_street(case.report.text, lambda: staff)
-    privacy = replace(case.privacy, unread=unread, names_post=has_post, blames_street=blames)
+    privacy = replace(case.privacy, unread=unread, names_post=names_staff, blames_street=blames)
     return case.with_changes(privacy=privacy)
 
 
@@ -65,38 +65,42 @@ def screen_step(
     work and dangers. So is the whole report if it is moved to a grid whose staff it names. With
     `tells_of_person`, the text reports a danger to a person and is always held.
     """
-    case, said = step.case, [each for each in step.entries if get_reporter_texts(each)]
-    heard = _get_new_transcripts(case, before)
+    case, with_text = step.case, [each for each in step.entries if get_reporter_texts(each)]
+    transcripts = _get_new_transcripts(case, before)
     is_moved = case.place.grid != before.place.grid and any(
         each.step is Step.CORRECT_PLACE for each in step.entries
     )
-    if not (said or heard or is_moved or case.privacy.held):
+    if not (with_text or transcripts or is_moved or case.privacy.held):
         return case
     is_public = is_from_public(case)
-    texts = (*(text for each in said for text in get_reporter_texts(each).values()), *heard.values())
-    has_post = is_public and (
+    texts = (
+        *(text for each in with_text for text in get_reporter_texts(each).values()),
+        *transcripts.values(),
+    )
+    names_staff = is_public and (
         any(names_post(text) or names_person(text, load_staff()) for text in texts)
         or (is_moved and _names_staff(case, load_staff()))
     )
     cannot_wait = case.state in UNRESOLVED and (
         case.is_pressing or case.classification.urgency is Urgency.URGENT
     )
-    waits, held = has_post and not cannot_wait, case.privacy.held
-    if held is None and said and (waits or tells_of_person):
-        held = HeldWords(since=said[0].at, taken_by=said[0].actor)
-    elif held is None and waits:
+    must_wait, held = names_staff and not cannot_wait, case.privacy.held
+    if held is None and with_text and (must_wait or tells_of_person):
+        held = HeldWords(since=with_text[0].at, taken_by=with_text[0].actor)
+    elif held is None and must_wait:
         held = HeldWords(since=case.updated_at)
-    if held and waits and heard:
-        held = replace(held, files=tuple(dict.fromkeys((*held.files, *heard))))
+    if held and must_wait and transcripts:
+        held = replace(held, files=tuple(dict.fromkeys((*held.files, *transcripts))))
     privacy = replace(
         case.privacy,
-        unread=case.privacy.unread or (waits and is_moved),
-        names_post=case.privacy.names_post or has_post,
+        unread=case.privacy.unread or (must_wait and is_moved),
+        names_post=case.privacy.names_post or names_staff,
         blames_street=case.privacy.blames_street
         or (is_public and any(_blames_street(each, load_staff) for each in texts)),
-        # A dispatcher has released what she had read, and not a danger that is told of later.
-        shared=case.privacy.shared and not (is_public and said and case.danger.alarm != before.danger.alarm),
-        held=held and _extend_held(held, step, before, said, waits=waits),
+        # A dispatcher's release does not cover a danger that is reported later.
+        shared=case.privacy.shared
+        and not (is_public and with_text and case.danger.alarm != before.danger.alarm),
+        held=held and _extend_held(held, step, before, with_text, waits=must_wait),
     )
     return case if privacy == case.privacy else case.with_changes(privacy=privacy)
 
@@ -112,7 +116,7 @@ def mark_as_read(case: Case) -> dict[str, object]:
 
 
 def _blames_street(text: str, load_staff: Callable[[], tuple[str, ...]]) -> bool:
-    """Return whether a text finds fault and names the street, other than in an address, or local staff."""
+    """Return whether a text has words of blame, and names the street office or local staff."""
     return finds_fault(text) and bool(
         names_street(text) or _STREET_ALONE.search(text) or names_person(text, load_staff())
     )
@@ -128,11 +132,11 @@ def _get_new_transcripts(case: Case, before: Case) -> dict[UUID, str]:
     """Return the transcripts that a step has added, by recording."""
     if case.documents is before.documents:
         return {}
-    without = {each.media_id for each in before.documents if not each.transcript}
+    untranscribed = {each.media_id for each in before.documents if not each.transcript}
     return {
         each.media_id: each.transcript
         for each in case.documents
-        if each.transcript and each.media_id in without
+        if each.transcript and each.media_id in untranscribed
     }
 
 

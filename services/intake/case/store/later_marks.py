@@ -50,12 +50,12 @@ def note_change(case: Case, before: Case | None, uow: UnitOfWork) -> None:
 
 
 def _find_marker(case: Case) -> By | None:
-    """Return who has marked a case. One that has turned into a complaint counts as marked by the centre."""
+    """Return the role that made a case confidential, or None. For a complaint, it is the dispatcher."""
     return (case.confidential_by or By.DISPATCHER) if case.confidential else None
 
 
 def list_later_marks(database: Database, _context: Context, _query: ListLaterMarks) -> dict[UUID, str | None]:
-    """Return the latest change of each case that has had one lately."""
+    """Return the latest change of confidentiality of each case that has had one recently."""
     with database.reading() as connection:
         return {row.case_id: row.role for row in connection.execute(_RECENT)}
 

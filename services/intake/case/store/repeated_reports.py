@@ -87,7 +87,7 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
 
 
 def _load_own(new: Case, known: _Reports, uow: UnitOfWork) -> Iterator[Case | None]:
-    """Load the reporter's cases, but none that a relative could get at by repeating its words."""
+    """Load the reporter's earlier cases that this session may open, since a relative may be using it."""
     own = (each for by, each in known if by == new.report.reporter_id and uow.principal.may_open(each))
     return map(uow.store(CaseStore).get, own)
 
@@ -102,7 +102,7 @@ def _is_same_matter(new: Case, case: Case) -> bool:
     )
     is_alike = _MATTER(new) == _MATTER(case)
     # A grid worker may describe the private matters of two households in the same words.
-    is_one = (
+    is_one_household = (
         case.report.reported_by is By.RESIDENT
         or PROCEDURES[case.procedure].public
         or bool(case.place.household)
@@ -110,7 +110,7 @@ def _is_same_matter(new: Case, case: Case) -> bool:
     return (
         is_near
         and is_alike
-        and is_one
+        and is_one_household
         and new.classification.category in {None, case.classification.category}
     )
 

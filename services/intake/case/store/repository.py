@@ -87,7 +87,7 @@ OF_CASE = (CaseStore, attrgetter("case_id"))
 
 
 def collect_indexed_fields(case: Case) -> terms.IndexedFields:
-    """Return what is indexed: the text, with those transcripts that have the same readers."""
+    """Return the fields for the search index. The text includes transcripts that have the same readers."""
     fields = terms.IndexedFields(**copy_fields(case, terms.IndexedFields._fields))
     held = case.privacy.held.files if case.privacy.held else ()
     spoken = [each.transcript for each in case.documents if each.transcript and each.media_id not in held]

@@ -91,7 +91,10 @@ def load_staff(uow: UnitOfWork, case: Case) -> tuple[str, ...]:
 
 
 def list_vacant_roles(uow: UnitOfWork, grid: str, community: str, lead: str | None) -> tuple[Role, ...]:
-    """Return the roles that nobody holds for a case. A clerk does not judge the work of a street office."""
+    """Return the roles that nobody can take in a case.
+
+    If a street office leads it, that includes the clerk, who may not judge the street's work.
+    """
     vacant = load_vacancies(uow).list_roles_at(grid, community)
     unit = None if lead is None or Role.CLERK in vacant else uow.store(DepartmentStore).get(lead)
     is_street = unit is not None and unit.remit is not None and unit.remit.kind is RemitKind.STREET
@@ -201,7 +204,7 @@ def refresh_pages(case: Case, uow: UnitOfWork, *, of_reporter: bool) -> None:
 
 
 def _note_vacancies(outcome: Outcome, _before: Case | None, uow: UnitOfWork) -> Outcome:
-    """Tell a case that waits for its check or return visit which posts are vacant, and its events too."""
+    """Update the vacant roles of a case that waits for its check or return visit, and of its events."""
     case = outcome.case
     if case.state not in FOLLOWED_UP:
         return outcome

@@ -27,28 +27,30 @@ _ENDED = frozenset({CaseState.CLOSED, CaseState.ARCHIVED, CaseState.REFUSED, Cas
 
 
 def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: str) -> TicketChange:
-    """Return what a row changes, and its wording whether or not that is new. An empty cell removes nothing.
+    """Return the changes that a row makes to its ticket. An empty cell removes nothing.
 
-    `answer` is the hotline's reason if it withdrew the case. A new ticket gets its return, to remember it.
+    The row's wording is always included; the caller drops it if nothing in it is new. `answer` is the
+    hotline's reason if it withdrew the case. A return is recorded for a new ticket too, so that a later file
+    does not repeat it.
     """
-    change, found, number = TicketChange(row=row.row), row.sent_back, row.number
-    standing = (case.returns or None) if case else None
-    if found and answer.startswith(OWN_ANSWER):
+    change, sent_back, number = TicketChange(row=row.row), row.sent_back, row.number
+    returns = (case.returns or None) if case else None
+    if sent_back and answer.startswith(OWN_ANSWER):
         # The district has not sent this ticket back, so any return is the city's.
-        found = replace(found, notice=replace(found.notice, is_explicit=True))
-    if found and (standing is None or standing.is_new(found.notice)):
-        change.returned = _describe_return(row, found, case)
+        sent_back = replace(sent_back, notice=replace(sent_back.notice, is_explicit=True))
+    if sent_back and (returns is None or returns.is_new(sent_back.notice)):
+        change.returned = _describe_return(row, sent_back, case)
         change.returning = ReturnTicket(
             command_id=uuid5(key, f"return {number}"),
             ticket=number,
-            returned_as=found.number,
-            reason=found.reason,
-            notice=found.notice,
+            returned_as=sent_back.number,
+            reason=sent_back.reason,
+            notice=sent_back.notice,
             row_text=add_title(row.title, row.text),
         )
-    elif found and standing and standing.is_unclear(found.notice):
-        change.unclear_return = _describe_return(row, found, case)
-    if case is None or standing is None:
+    elif sent_back and returns and returns.is_unclear(sent_back.notice):
+        change.unclear_return = _describe_return(row, sent_back, case)
+    if case is None or returns is None:
         return change
     if row.urgency not in {"", case.urgency} or (row.confidential and not case.confidential):
         change.updating = UpdateTicket(
@@ -57,21 +59,24 @@ def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: 
             urgency=row.urgency,
             confidential=row.confidential,
         )
-    change.reworded = new = _build_wording(row, case, is_returned=change.returned is not None)
-    if new:
+    change.reworded = wording = _build_wording(row, case, is_returned=change.returned is not None)
+    if wording:
         change.adding = AddTicketChanges(
-            command_id=uuid5(key, f"changes {number}"), ticket=number, text=new.text, address=new.address
+            command_id=uuid5(key, f"changes {number}"),
+            ticket=number,
+            text=wording.text,
+            address=wording.address,
         )
     if change.returned or (due_at := row.due_at) is None:
         return change
     # A file from before a return does not bring its old deadline back.
-    if due_at not in (case.due_at, *standing.former_due_ats):
+    if due_at not in (case.due_at, *returns.former_due_ats):
         command_id = uuid5(key, f"deadline {number}")
         change.rescheduling = ChangeTicketDeadline(command_id=command_id, ticket=number, due_at=due_at)
         change.rescheduled = RescheduledTicket(
             row=row.row, ticket=number, was_due_at=case.due_at, due_at=due_at
         )
-    change.is_postponed = bool(case.due_at and standing.has_ended and standing.is_postponed(due_at))
+    change.is_postponed = bool(case.due_at and returns.has_ended and returns.is_postponed(due_at))
     return change
 
 
@@ -87,9 +92,10 @@ def _describe_return(row: RowContent, found: ReturnRow, case: TicketCase | None)
 
 
 def _build_wording(row: RowContent, case: TicketCase, *, is_returned: bool) -> RewordedTicket | None:
+    """Return a row's text and address without the notice of a return, to compare them with its case."""
     is_added = case.state not in _ENDED or is_returned
     if row.plain_text is not None and not is_added:
-        # It is not left out: a new danger makes a case of its own.
+        # The row reports a new danger, which gets a case of its own.
         return None
     text = row.text if row.plain_text is None else row.plain_text
     if row.sent_back:

@@ -15,15 +15,17 @@ from contracts.intake.views.hotline import (
 
 
 def match_row(row: RowWords, known: Mapping[str, TicketCase]) -> RowMatch:
-    """Match a row with the ticket of its number, or with the one whose return its suffix tells of."""
+    """Match a row with a known ticket: by its number, or without the suffix if it is a returned ticket."""
     own = known.get(normalise_ticket_number(row.number))
     case = own or known.get(normalise_ticket_number(row.base or ""))
     if case is None:
         return RowMatch()
     is_same = case.withheld or _contains(row.text, remove_remarks(case.excerpt))
-    # A mere -1 also numbers the parts of a ticket, so it needs another mark, or the same text after a result.
-    is_repeated = not case.withheld and case.returns and (case.returns.has_ended or case.returns.times)
-    if not (own or (is_same and (row.names_return or row.is_marked or is_repeated))):
+    # A suffix such as -1 may also number the parts of a ticket. It means a return only if the row says so,
+    # or if the same text comes again after a result.
+    had_result = not case.withheld and case.returns and (case.returns.has_ended or case.returns.times)
+    is_return = is_same and (row.names_return or row.is_marked or had_result)
+    if not (own or is_return):
         return RowMatch()
     return RowMatch(
         case_id=case.case_id,

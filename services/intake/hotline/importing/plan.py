@@ -11,14 +11,7 @@ from services.intake.hotline.importing.matching import remove_remarks
 def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[str]) -> ImportPlan:
     """Plan a whole file. `known` has the keys of the quoted tickets, and `raised` the digests of dangers."""
     superseded = _find_superseded(rows)
-    owners, faults = dict[str, RowOutline](), list[SheetFault]()
-    for each in (each for each in rows if each.row not in superseded):
-        if _get_key(each) in owners:
-            faults.append(SheetFault(row=each.row, cause=SheetCause.REPEATED, value=each.number))
-        elif each.fault:
-            faults.append(each.fault)
-        else:
-            owners[_get_key(each)] = each
+    owners, faults = _choose_owners([each for each in rows if each.row not in superseded])
     displaced = _find_renumberings(owners.values())
     for key, each in list(owners.items()):
         if (text := _get_other_text(each)) is not None and each.number not in displaced:
@@ -30,23 +23,31 @@ def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[
     secret |= {kept for row, kept in superseded.items() if row in secret}
     quotable, urgent, ordinary = {*known, *map(_get_key, rows)}, list[PlannedRow](), list[PlannedRow]()
     for each in rows:
-        owner = owners.get(key := _get_key(each))
-        is_new = owner is not each or not (each.row in with_case or each.number in former)
-        digests = each.own_digests if owner is each else each.stray_digests
-        if not (is_new and owner is each) and raised.issuperset(digests):
+        key = _get_key(each)
+        owner = owners.get(key)
+        is_owner = owner is each
+        has_case = is_owner and (each.row in with_case or each.number in former)
+        is_new_ticket = is_owner and not has_case
+        digests = each.own_digests if is_owner else each.stray_digests
+        # Any other row is sent only for a danger that has not been raised yet.
+        if not is_new_ticket and raised.issuperset(digests):
             continue
         if owner and owner.row in secret:
             secret.add(each.row)
-        quoted = map(normalise_ticket_number, each.quoted if is_new and each.row not in superseded else ())
+        may_quote = not has_case and each.row not in superseded
+        quoted = map(normalise_ticket_number, each.quoted if may_quote else ())
         entry = PlannedRow(
             row=each.row,
             number=former.get(each.number, each.number),
             owner=owner.row if owner else None,
-            is_new=is_new,
+            is_new=not has_case,
             displaces=displaced.get(each.number),
             quotes=tuple(sorted(quotable.intersection(quoted) - {key})),
         )
-        (urgent if each.with_danger else ordinary).append(entry)
+        if each.with_danger:
+            urgent.append(entry)
+        else:
+            ordinary.append(entry)
     urgent.sort(key=lambda each: each.displaces is not None)
     return ImportPlan(
         accepted=tuple(each.row for each in owners.values()),
@@ -59,16 +60,31 @@ def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[
     )
 
 
+def _choose_owners(rows: Sequence[RowOutline]) -> tuple[dict[str, RowOutline], list[SheetFault]]:
+    """Return the first faultless row of each ticket by the ticket's key, and the faults of the other rows."""
+    owners: dict[str, RowOutline] = {}
+    faults = []
+    for each in rows:
+        if _get_key(each) in owners:
+            faults.append(SheetFault(row=each.row, cause=SheetCause.REPEATED, value=each.number))
+        elif each.fault:
+            faults.append(each.fault)
+        else:
+            owners[_get_key(each)] = each
+    return owners, faults
+
+
 def _find_superseded(rows: Sequence[RowOutline]) -> dict[int, int]:
-    """Return, by row, the one that counts instead: the last that tells of a return of its known ticket."""
-    last = {_get_key(each): each for each in rows if each.is_return and each.match.case_id}
-    # Another matter under the same number is still a fault of its row.
-    return {
-        each.row: kept.row
-        for each in rows
-        if (kept := last.get(_get_key(each), each)) is not each
-        and each.match.other_text is kept.match.other_text is None
-    }
+    """Map each superseded row to the row that replaces it: the last one that returns the same ticket."""
+    last_returns = {_get_key(each): each for each in rows if each.is_return and each.match.case_id}
+    superseded = {}
+    for each in rows:
+        kept = last_returns.get(_get_key(each), each)
+        # A row with another matter under the same number is a fault, and is not superseded.
+        is_same_matter = each.match.other_text is None and kept.match.other_text is None
+        if kept is not each and is_same_matter:
+            superseded[each.row] = kept.row
+    return superseded
 
 
 def _find_renumberings(tickets: Collection[RowOutline]) -> dict[str, Renumbering]:

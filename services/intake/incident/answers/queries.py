@@ -145,7 +145,7 @@ def _build_caller_view(
 def add_answers(
     connection: Connection, page: list[CaseSummary], cases: Mapping[UUID, Case], principal: Principal
 ) -> list[CaseSummary]:
-    """Return a page in which the caller's merged reports name their incident, and ask whether it is fixed."""
+    """Add to each of the caller's merged reports its incident, and whether to ask if it is fixed."""
     asked = find_awaiting_answer(connection, cases.values(), principal.account)
     confirmed = find_confirmed(connection, cases.values(), principal.account)
     return [

@@ -41,7 +41,7 @@ def _compare(one: Case, other: Case) -> Iterator[bool]:
 
 
 def _get_resident(case: Case) -> UUID | None:
-    """Return the resident or caller who reported. Staff report for many homes, so they tell nothing."""
+    """Return the resident or caller who reported; None for staff, who report for many homes."""
     is_resident = case.report.reported_by is By.RESIDENT or (
         case.report.is_relayed and not case.interests.reporter_roles
     )
@@ -49,7 +49,7 @@ def _get_resident(case: Case) -> UUID | None:
 
 
 def _read_flat(case: Case) -> list[str]:
-    """Return the numbers of an address that ends in the number of a flat, without that of its building."""
+    """Return the numbers in an address, apart from the building's; none unless the last is a flat's."""
     address = (
         case.place.address.replace(case.place.building.name.zh, "")
         if case.place.building

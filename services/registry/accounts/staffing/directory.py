@@ -64,7 +64,10 @@ class Directory:
         return not is_community and _PART_OF_AN_OFFICE.fullmatch(rest) is not None
 
     def get_office(self, community: str) -> Department:
-        """Return the office of the named street, a community's street, or the only one. Raises: RowError."""
+        """Return a street's office: of the named street, else of the community's, else of the only one.
+
+        Raises: RowError.
+        """
         if self.street:
             found = find_streets(self.street, self._streets)
         elif community:

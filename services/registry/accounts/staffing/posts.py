@@ -66,7 +66,9 @@ def is_local_post(text: str) -> bool:
 
 
 def parse_local_roles(text: str, *, in_community: bool) -> tuple[Role, ...]:
-    """Return the roles of somebody in a street: `DEPARTMENT` for its office, and never one of the centre.
+    """Return the roles for the posts of somebody who works in a street or its villages.
+
+    A post in the street office gives `DEPARTMENT`. No post gives a role of the centre.
 
     Raises: RowError.
     """

@@ -180,7 +180,10 @@ def _parse_appointments(line: Line, directory: Directory) -> Iterator[Appointmen
 
 
 def _read_local_unit(unit: str, directory: Directory) -> str:
-    """Return a unit in a street if it names communities, or nothing for the office. Raises: RowError."""
+    """Return `unit` if it names communities, or "" if it is the street office or a department.
+
+    Raises: RowError.
+    """
     if directory.is_part_of_office(unit) or directory.find_department(unit):
         return ""
     for each in _split_names(unit, missing="community_missing"):

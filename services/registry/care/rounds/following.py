@@ -123,7 +123,10 @@ def find_present_home(change: PersonChange) -> Home | None:
 
 
 def is_back(changes: Sequence[PersonChange], *, has_died: bool, away_for: timedelta) -> bool:
-    """Return whether what a death or a departure has ended resumes: after a mistake, or a short absence."""
+    """Return whether a commitment that a death or a move has ended should resume.
+
+    It does if that was recorded by mistake, or if the person was away only briefly.
+    """
     if has_died:
         return any(each.change is Change.DEATH_UNDONE for each in changes)
     return away_for <= GRACE or any(each.is_undoing and each.before is None for each in changes)

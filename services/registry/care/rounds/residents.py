@@ -43,7 +43,7 @@ AND CAST(person_id AS text) <> :by AND NOT EXISTS (
 def find_person_home(connection: Connection, person_id: UUID | None, *, keep: bool = False) -> Home | None:
     """Return a person's home; None if they have died or are not on the register.
 
-    With `keep`, it waits for a removal that is under way, and none begins until the transaction ends.
+    With `keep`, the person is locked against removal until the transaction ends.
     """
     query = _LIVING.where(_residence.person_id == person_id)
     locking = query.with_for_update(read=True, key_share=True, of=models.persons)
@@ -72,7 +72,7 @@ def has_lived_in(connection: Connection, person_id: UUID, household: str | None)
 def list_dwellers(
     connection: Connection, person_ids: Iterable[UUID], *, today: date, with_names: bool = False
 ) -> tuple[Dweller, ...]:
-    """Return those of these persons who are alive, oldest first; names are masked unless asked for."""
+    """Return the given persons who are alive, oldest first. Names are masked unless `with_names`."""
     found = sorted(PersonStore.find(connection, person_ids).values(), key=lambda each: each.birthday)
     return tuple(_build_view(each, today, with_name=with_names) for each in found if each.died_on is None)
 

@@ -100,7 +100,7 @@ def _find_grids(connection: Connection, principal: Principal, now: datetime) -> 
 
 
 def _list_unused_grids(connection: Connection, codes: list[str]) -> set[str]:
-    """Return the grids that stand for a whole village without buildings, which may have no grids at all."""
+    """Return those of the grids that are their village's only grid and have no buildings."""
     return set(connection.scalars(_UNUSED, {"codes": codes})) if codes else set()
 
 

@@ -312,7 +312,7 @@ def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitm
 
 
 def replace_case(commitment: Commitment, unused_id: UUID, case_id: UUID) -> Commitment:
-    """Return a watch that names the case which its alarm has joined."""
+    """Return a watch in which `unused_id` is replaced by the id of the case that its alarm has joined."""
 
     def rename(cases: tuple[UUID, ...]) -> tuple[UUID, ...]:
         return tuple(dict.fromkeys(case_id if each == unused_id else each for each in cases))

@@ -13,7 +13,7 @@ _RESERVED_TEXTS = 5
 
 
 class Budget(NamedTuple):
-    """One recipient may get `limit` messages from `since` on, of which `reserved` are for what matters."""
+    """One recipient may get `limit` messages from `since` on; `reserved` of them are for important ones."""
 
     since: datetime
     limit: int
@@ -38,9 +38,9 @@ def list_budgets(channel: Channel, settings: DeliverySettings, *, now: datetime)
 def hold_back(channel: Channel, notice: Notice | None, budget: Budget, *, used: int) -> Outcome | None:
     """Return the outcome of a message that must not be sent now, or None if it may be.
 
-    Among text messages only news give way, and for good, since tomorrow has news of its own. The rest are
-    tried even beyond the limit, because the provider says if it refuses one. WeCom does not say so, but soon
-    has room again, so there everything waits, and an alarm last.
+    A text message is dropped only if it is optional news. Other text messages are tried even beyond the
+    limit, because the provider reports a refusal. WeCom drops messages silently, but its limit soon resets,
+    so its messages wait. Only urgent ones may use its reserve.
     """
     is_urgent = notice is not None and notice.urgent
     if channel is Channel.SMS:

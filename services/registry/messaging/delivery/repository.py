@@ -376,7 +376,7 @@ def summarise_undelivered(connection: Connection) -> list[Undelivered]:
 
 
 def delete_old(connection: Connection, *, window: timedelta) -> None:
-    """Delete the deliveries that finished longer ago than `window`, and indexes that no budget needs."""
+    """Delete the deliveries that finished more than `window` ago, and recipients that no budget counts."""
     connection.execute(_FORGET_RECIPIENTS)
     connection.execute(_DELETE_OLD, {"window": window})
 

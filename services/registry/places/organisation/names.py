@@ -85,7 +85,10 @@ def normalise_community_name(typed: str) -> str:
 
 
 def find_streets(typed: str, streets: Iterable[Place]) -> list[Place]:
-    """Return the streets with this name. `城关` may mean 城关镇 or 城关街道, but those two differ."""
+    """Return the streets with this name.
+
+    `城关` matches both 城关镇 and 城关街道, but those two do not match each other.
+    """
     own = _make_street_key(typed)
     keys = [(each, _make_street_key(each.name_zh)) for each in streets]
     return [each for each, key in keys if key == own] or [
@@ -98,7 +101,7 @@ def _make_street_key(name: str) -> str:
 
 
 def map_qualifiers(places: Sequence[Place]) -> dict[str, str]:
-    """Return the street's name by the code of each community that shares its name with another."""
+    """Map each community whose name is ambiguous to the name of its street."""
     streets = {each.code: each.name_zh for each in places if each.tier is Tier.STREET}
     communities = [each for each in places if each.tier is Tier.COMMUNITY]
     parents = Counter(name for name, _ in {(each.name_zh, each.parent) for each in communities})
@@ -241,7 +244,7 @@ class PlaceNames:
 
 
 def _prefer_exact(found: list[Place], typed: str) -> list[Place]:
-    """Return the places, but of siblings only those that are spelled exactly as typed, if any are."""
+    """Drop each place that has a sibling whose name is spelled exactly as typed."""
     exact = [each for each in found if compact(each.name_zh) == compact(typed)]
     parents = {each.parent for each in exact}
     return [each for each in found if each in exact or each.parent not in parents]

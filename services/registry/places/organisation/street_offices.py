@@ -24,8 +24,9 @@ _DISTRICT_BEFORE = re.compile(r"^\w{2,8}?[区县](?=\w{2,}街道|\w{2,}[镇乡])
 
 
 def list_own_streets(name: str, streets: Collection[Place]) -> tuple[str, ...] | None:
-    """Return the code of the street whose office has this name, if it is known; None for any other body.
+    """Return the code of the street that an office's name refers to, as a tuple.
 
+    The tuple is empty if the street is unknown. The result is None if the name is not a street office's.
     Other bodies have a 办事处 too, so `城关办事处` and `青石镇` count only if they are among the `streets`.
     """
     found = _OFFICE.fullmatch(compact(name))
@@ -63,27 +64,27 @@ def follow_streets(
     departments: Mapping[str, Department],
     district_wide: Collection[str] = (),
 ) -> list[Department]:
-    """Return the offices that begin, end or get a new name with the streets among the changed places.
+    """Return the street offices that must be created, removed or renamed because their streets changed.
 
     `district_wide` are the departments that cannot become local.
     """
     streets = [each for each in changed if each.tier is Tier.STREET]
     places = {**before, **{each.code: each for each in streets}}.values()
-    going_on = [each for each in places if each.tier is Tier.STREET and each.valid_to is None]
+    remaining = [each for each in places if each.tier is Tier.STREET and each.valid_to is None]
     found = dict(departments)
     for street in streets:
         offices, old = list_offices(street.code, found.values()), before.get(street.code)
         if street.valid_to is not None:
-            following = [_take_street(each, street.code) for each in offices]
+            updated = [_take_street(each, street.code) for each in offices]
         elif offices:
-            following = [_rename(each, old, street) for each in offices if old]
+            updated = [_rename(each, old, street) for each in offices if old]
         else:
-            office = _find_by_name(street, going_on, found.values()) or _build_office(street, found)
+            office = _find_by_name(street, remaining, found.values()) or _build_office(street, found)
             remit = office.remit or NEW_REMIT
             is_free = not remit.places and office.code not in district_wide
             own = replace(office, removed=False, remit=replace(remit, places=(street.code,)))
-            following = [own] if is_free else []
-        found |= {each.code: each for each in following}
+            updated = [own] if is_free else []
+        found |= {each.code: each for each in updated}
     return [each for code, each in found.items() if each != departments.get(code)]
 
 
@@ -111,7 +112,7 @@ def _rename(office: Department, old: Place, new: Place) -> Department:
 
 
 def _take_street(office: Department, street: str) -> Department:
-    """Take a street from an office, which is removed if it has no other place."""
+    """Remove a street from an office's remit, and remove the office if it has no other place."""
     remit = office.remit or NEW_REMIT
     rest = tuple(each for each in remit.places if each != street)
     return replace(office, remit=replace(remit, places=rest), removed=not rest)

@@ -56,7 +56,7 @@ class OutlineStore(TableStore[str, Outline], table=outlines, upsert=True):
 
 
 def list_current_outlines(connection: Connection) -> list[Outline]:
-    """Return the outlines of the places that exist today, with what they have taken over, by code."""
+    """Return the outlines of today's places, including the areas that they have taken over."""
     known = {each.value.code: each.value for each in PlaceStore.read(connection, _UNITS, {})}
     return draw_present(
         OutlineStore.fetch(connection, sa.select(outlines)), known, to_local_day(cell_now(connection))

@@ -13,9 +13,11 @@ from services.registry.places.outlines.outline import Outline
 
 
 def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: date) -> list[Outline]:
-    """Return the outlines by code. An heir also covers what has ended, unless that was drawn anew since.
+    """Return the outlines of today's places, sorted by code.
 
-    A community whose outline does not fit a grid that has come or gone is made of its grids, if each has one.
+    A successor also covers the outline of a place that has ended, unless another outline covers it already.
+    If a community has gained or lost a grid and its outline does not show that, it is replaced by the
+    outlines of its grids, provided that each has one.
     """
     current = {code: each for code, each in places.items() if each.exists_on(today)}
     stored = {each.code: each for each in loaded}
@@ -29,13 +31,16 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
         heir, point = places[code], _find_inner_point(stored[code])
         while heir.code not in current and heir.successor:
             heir = places[heir.successor]
-        alike = (each for key, drawn in parts.items() if current[key].tier is heir.tier for each in drawn)
-        if heir.code in current and not any(contains(each.polygons, point) for each in alike):
+        same_tier = (each for key, drawn in parts.items() if current[key].tier is heir.tier for each in drawn)
+        if heir.code in current and not _covers(same_tier, point):
             parts[heir.code].append(stored[code])
-            moved += [(stored[code], heir.parent)] if heir.tier is Tier.GRID else []
+            if heir.tier is Tier.GRID:
+                moved.append((stored[code], heir.parent))
     points = [(_find_inner_point(each), community) for each, community in moved]
-    for code in (code for code, each in current.items() if each.tier is Tier.COMMUNITY and points):
-        if any(any(contains(each.polygons, at) for each in parts[code]) != (to == code) for at, to in points):
+    communities = [code for code, each in current.items() if each.tier is Tier.COMMUNITY]
+    for code in communities:
+        is_outdated = any(_covers(parts[code], point) != (owner == code) for point, owner in points)
+        if is_outdated:
             of_grids = [parts[key] for key, each in grids.items() if each.parent == code]
             if of_grids and all(of_grids):
                 parts[code] = [each for drawn in of_grids for each in drawn]
@@ -50,8 +55,12 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
     ]
 
 
+def _covers(outlines: Iterable[Outline], point: Point) -> bool:
+    return any(contains(each.polygons, point) for each in outlines)
+
+
 def _find_inner_point(outline: Outline) -> Point:
-    """Return the middle of the first stretch in which a line at half its height crosses an outline."""
+    """Return a point inside an outline: at half its height, midway between the first two edges."""
     rings = outline.polygons[0]
     heights = [y for _, y in rings[0]]
     y = (min(heights) + max(heights)) / 2

@@ -89,7 +89,8 @@ class Tree:
     def move(self, community: Place, parent: Place) -> Place:
         """Put a community into another street, and return it."""
         named = self._named[None, make_community_key(community.name_zh)]
-        moved = named[named.index(community)] = replace(community, parent=parent.code)
+        moved = replace(community, parent=parent.code)
+        named[named.index(community)] = moved
         return moved
 
     def rename_grids(self, before: Place, after: Place) -> list[Place]:

@@ -83,7 +83,7 @@ class Entry(NamedTuple):
 
 
 def is_list_of_communities(columns: Sequence[Column]) -> bool:
-    """Return whether a table without grids lists communities, and not something that lies in them."""
+    """Return whether a table without grids is a list of communities, rather than of things in them."""
     headings = [each for each in columns if compact(each.heading) != "序号"]
     if any(_NOT_OF_COMMUNITIES.search(each.heading) for each in headings):
         return False
@@ -103,37 +103,42 @@ def parse_entries(table: Table) -> Iterator[Entry]:
     """
     lines = [each for each in table.lines if not _is_remark(each)]
     written = [each.text("street") for each in lines]
-    repeats = any(one == other and one not in (None, *_AS_ABOVE) for one, other in pairwise(written))
-    at = [column.position for column in table.columns if column.name == "street"]
-    of_street, of_community, of_grid = _find_number_columns(table)
-    is_official = of_community is not None and bool(_DIVISION_HEADING.search(of_community.heading))
+    repeats_streets = any(one == other and one not in (None, *_AS_ABOVE) for one, other in pairwise(written))
+    street_positions = [column.position for column in table.columns if column.name == "street"]
+    street_codes, community_codes, grid_codes = _find_number_columns(table)
+    is_official = community_codes is not None and bool(_DIVISION_HEADING.search(community_codes.heading))
     needs_grid = not any(each.name == "grid" for each in table.columns)
-    street, community, district = "" if at else None, None, None
+    street, community, district = "" if street_positions else None, None, None
     for line in lines:
-        own_street, own = _read_name(line, "street"), _read_name(line, "community")
-        district = district if line.text("district") in (None, *_AS_ABOVE) else line.text("district")
+        own_street, own_community = _read_name(line, "street"), _read_name(line, "community")
+        if line.text("district") not in (None, *_AS_ABOVE):
+            district = line.text("district")
         # The reader takes 无 and a dash for empty cells.
-        says_none = own_street is None and any(each < len(line.row) and line.row[each].text for each in at)
-        if own_street not in (*_AS_ABOVE, street) and (own_street or says_none or (repeats and own)):
+        says_none = own_street is None and any(
+            each < len(line.row) and line.row[each].text for each in street_positions
+        )
+        if own_street not in (*_AS_ABOVE, street) and (
+            own_street or says_none or (repeats_streets and own_community)
+        ):
             street, community = own_street or "", None
         grids = _read_grids(line)
-        if own is not None and own not in _AS_ABOVE:
-            community = own
+        if own_community is not None and own_community not in _AS_ABOVE:
+            community = own_community
         elif not (grids or own_street):
             continue
         if grids and community is None:
             raise ReferenceDataError(f"row {line.number}", "community_missing")
-        number = _read_number(line, of_community)
+        number = _read_number(line, community_codes)
         official = _DIVISION_CODE.fullmatch(number or "") if is_official else None
         yield Entry(
             row=line.number,
             street=street,
-            community=community if own or grids else None,
+            community=community if own_community or grids else None,
             grids=grids,
             community_number=number,
-            grid_number=_read_number(line, of_grid) if len(grids) == 1 else None,
+            grid_number=_read_number(line, grid_codes) if len(grids) == 1 else None,
             needs_grid=needs_grid,
-            street_number=_read_number(line, of_street),
+            street_number=_read_number(line, street_codes),
             implied_street_number=official[1] if official else None,
             district=district,
         )
@@ -152,9 +157,9 @@ def _find_number_columns(table: Table) -> tuple[Column | None, Column | None, Co
         for column in named or [each for each in table.columns if compact(each.heading) in headings]:
             numbers = [number for line in lines if (number := _read_number(line, column))]
             is_short = all(len(each) <= _MAX_ORDINAL_LENGTH for each in numbers)
-            counts = name == "grid_number" and is_short and len(set(numbers)) < len(numbers)
+            is_ordinal = name == "grid_number" and is_short and len(set(numbers)) < len(numbers)
             is_name = is_short and _is_read(column, table) and column.name == "grid"
-            if numbers and all(map(is_own_number, numbers)) and not (counts or is_name):
+            if numbers and all(map(is_own_number, numbers)) and not (is_ordinal or is_name):
                 return column
         return None
 

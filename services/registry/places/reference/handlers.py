@@ -224,7 +224,7 @@ def load(command: asks.LoadReference, uow: UnitOfWork) -> ReferenceChanges:
 
 
 def load_file(command: asks.LoadReference, uow: UnitOfWork, progress: Progress) -> Loaded:
-    """Load a file as `load` does, and return its changes with what its preview shows besides."""
+    """Load a file as `load` does, and return its changes together with the details for its preview."""
     on = command.on or to_local_day(uow.now)
     if has_outlines(command.content):
         return Loaded(_load_outlines(command, uow, on=on).items)

@@ -82,7 +82,7 @@ class _Builder:
             self._get(Tier.GRID, community, _FIRST_GRID, row)
 
     def imply_street_numbers(self) -> None:
-        """Give each street without a number the one on which the official codes of its villages agree."""
+        """Give a street without a number the common prefix of its villages' official codes."""
         taken = {*self._numbers.values(), *(each.number for each in self._tree.streets.values())}
         for code, numbers in self._implied.items():
             street, row = self.found.get(code, (self._tree.streets[code], 0))
@@ -120,9 +120,10 @@ class _Builder:
         return self._get(Tier.COMMUNITY, parent, name, row)
 
     def _find_moved(self, entry: Entry, name: str, others: list[Place]) -> Place | None:
-        """Return the community of this name that a row moves from elsewhere; None if the row is a namesake.
+        """Return the existing community that a row moves to another street; None if the row is a new one.
 
-        Its number says so, or it has no street yet. One in a street that the list leaves out is a namesake.
+        A community of the same name is the same one if it has the row's number, or has no street yet. If it
+        lies in a street that the list does not mention, it is a different one.
 
         Raises: ReferenceDataError if the list leaves it open.
         """

@@ -16,7 +16,11 @@ _MAX_ROWS, _MAX_CATEGORIES = 10_000, 2000
 
 
 class Sheet(NamedTuple):
-    """What a file `holds`, or None for a table with codes. It has no `table` until its `match` is settled."""
+    """A file that has been read.
+
+    `holds` is its kind, or None for a table with codes. `table` is None while its columns are still to be
+    matched.
+    """
 
     holds: ReferenceSheet | None
     match: Match
@@ -60,7 +64,7 @@ def _recognise(
 
 
 def _refuse(named: Match) -> None:
-    """Name the columns that a list of places lacks, and the codes if it has none. Raises: InvalidFile."""
+    """Refuse a list of places that lacks columns, and name those columns. Raises: InvalidFile."""
     try:
         named.require_settled()
     except InvalidFile as error:

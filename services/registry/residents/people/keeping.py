@@ -29,12 +29,15 @@ SELECT count(*) FROM data_request WHERE person_id = ANY(:ids) AND kind = 'deleti
 
 
 def mark_named(connection: Connection, person_ids: Collection[UUID]) -> set[UUID]:
-    """Mark persons as named elsewhere, after any removal that is under way; return those who are left."""
+    """Mark persons as referred to by another service; return those who are still on the register."""
     return set(connection.scalars(_KEEP, {"ids": list(person_ids)}))
 
 
 def keep_persons(database: Database, context: Context, query: KeepPersons) -> bool:
-    """Keep all of these residents and noted callers, or none. Raises: Conflict."""
+    """Protect these residents and callers from removal; refuse if any is gone or being deleted.
+
+    Raises: Conflict.
+    """
     with database.writing(context) as uow:
         connection, ids = uow.connection, list(query.person_ids)
         gone = set(ids) - mark_named(connection, ids) - Callers.find(connection, ids).keys()

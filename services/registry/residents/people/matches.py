@@ -28,7 +28,7 @@ class Matches(NamedTuple):
 
 
 def find_by_name_and_number(connection: Connection, places: Iterable[str], folded: str) -> Matches:
-    """Return the persons who fit a folded text's name and its number, or else either of them.
+    """Return the persons who match both the name and the number in a folded text, or else either.
 
     Names are sought within the places, and numbers everywhere.
     """

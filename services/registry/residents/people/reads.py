@@ -112,7 +112,7 @@ def list_encrypted_names(connection: Connection, place: str) -> Sequence[sa.Row[
 
 
 def list_encrypted_phones(connection: Connection, place: str) -> Sequence[sa.Row[str, bytes]]:
-    """Return the same as `list_encrypted_names`, with phone numbers."""
+    """Return the id, as text, and the encrypted phone of everyone who has lived or owned in a place."""
     return connection.execute(_PHONES, {"place": place}).all()
 
 

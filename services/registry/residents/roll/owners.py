@@ -28,7 +28,7 @@ def name_entitlements(
         entries = [
             each
             for each in repository.find_entries(uow.connection, query.roll_id, query.givers)
-            if {*(query.givers[each.entitlement_id] or [principal.account])} <= {*each.electors}
+            if set(each.electors).issuperset(query.givers[each.entitlement_id] or [principal.account])
         ]
         names = repository.load_names(uow.connection, entries)
         addresses = repository.load_addresses(uow.connection, entries)

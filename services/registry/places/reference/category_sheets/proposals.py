@@ -191,7 +191,7 @@ def _set_publishable(entry: Entry, category: Category, chosen: bool | None, *, i
 
 
 def _set_personal(category: Category, *, is_personal: bool) -> Category:
-    """Return a category that grid workers read or not. Every other procedure is kept from them anyway."""
+    """Set or clear the flag `PERSONAL`. Only repairs need it: grid workers read no other procedure."""
     flags = set(category.traits.flags) - {Flag.PERSONAL}
     if is_personal and category.traits.procedure is Procedure.REPAIR:
         flags = (flags | {Flag.PERSONAL}) - {Flag.PUBLISHABLE, Flag.OUTAGE}
@@ -199,11 +199,13 @@ def _set_personal(category: Category, *, is_personal: bool) -> Category:
 
 
 def _set_handling(entry: Entry, category: Category) -> Category:
-    """Return a category that is answered in writing if its row, or else its nearest group's, says so."""
+    """Set the flag `WRITTEN` as the category's row says, or else as its nearest group's row does."""
     stated = [each.stated.handling for each in entry.path if each.stated.handling]
     if not stated or category.traits.procedure is not Procedure.REPAIR:
         return category
-    flags = set(category.traits.flags) - {Flag.WRITTEN} | ({Flag.WRITTEN} if "书面" in stated[-1] else set())
+    flags = set(category.traits.flags) - {Flag.WRITTEN}
+    if "书面" in stated[-1]:
+        flags.add(Flag.WRITTEN)
     return replace(category, traits=replace(category.traits, flags=sort_flags(flags)))
 
 

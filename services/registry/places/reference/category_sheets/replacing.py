@@ -44,7 +44,10 @@ def list_choices(choices: CategoryChoices, standard: Mapping[str, Category]) -> 
 
 
 def choose_holders(listed: Mapping[str, Proposal], chosen: Mapping[Purpose, str]) -> dict[Purpose, str]:
-    """Return the listed category that keeps each purpose, or is chosen for it. Raises: ReferenceDataError."""
+    """Return the category for each purpose: the chosen one, or else the one that has it already.
+
+    Raises: ReferenceDataError.
+    """
     leaves = {code: each.category for code, each in listed.items() if not each.category.is_group}
     if unknown := [code for code in chosen.values() if code and code not in leaves]:
         raise ReferenceDataError(unknown[0], "not_in_sheet")
@@ -73,10 +76,10 @@ def find_replaced(
     *,
     with_rest: bool,
 ) -> set[str]:
-    """Return the codes of the built-in categories that a person has replaced; `with_rest`, the others too.
+    """Return the codes of the built-in categories that the sheet replaces.
 
-    One with a purpose, for complaints or for applications stays until it is replaced, and so does one whose
-    procedure the sheet lacks.
+    A category that has a purpose, or is for complaints or applications, needs a chosen replacement. Any other
+    is replaced only if `with_rest` is true and the sheet has a category with its procedure.
     """
     leaves = [each for each in listed.values() if not each.is_group]
     taken = {purpose for each in leaves for purpose in each.traits.purposes}

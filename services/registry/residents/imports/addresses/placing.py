@@ -103,7 +103,7 @@ def _rank_by_missing_parts(wanted: _Wanted) -> tuple[bool, ...]:
 def _find_area(
     areas: Areas, own: str | None, named: tuple[str, ...], written: Written
 ) -> tuple[str | None, str | None]:
-    """Return the community and grid as far as a row names them, in its cells or as `named` in its address."""
+    """Return the community and grid that a row names. `named` are the communities found in its address."""
     street = written.street[:MAX_ADDRESS_CHARS]
     if written.community:
         found = areas.names.find_communities(written.community[:MAX_ADDRESS_CHARS])
@@ -120,8 +120,8 @@ def _find_area(
     grids = areas.names.find_grids(written.grid[:MAX_ADDRESS_CHARS], community=community)
     grids = areas.names.keep_in_street(grids, street)
     if len(grids) != 1:
-        is_open = community is None and bool(grids)
-        raise _Unplaced(COMMUNITY, "community_needed") if is_open else _Unplaced(GRID, "no_such_grid")
+        is_ambiguous = community is None and bool(grids)
+        raise _Unplaced(COMMUNITY, "community_needed") if is_ambiguous else _Unplaced(GRID, "no_such_grid")
     return grids[0].parent, grids[0].code
 
 
