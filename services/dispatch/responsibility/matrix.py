@@ -70,7 +70,7 @@ def assign(matrix: Matrix | None, new: Assignment) -> Matrix:
 
 
 def keep_meaning(matrix: Matrix | None, meaning: int) -> Matrix | None:
-    """Return the matrix if it is about this meaning of its code, else None."""
+    """Return the matrix if it belongs to this meaning of the category's code, and otherwise None."""
     return matrix if matrix and all(each.traits.meaning == meaning for each in matrix.assignments) else None
 
 

@@ -192,8 +192,8 @@ def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tupl
 def end_supervision(order: WorkOrder, *, now: datetime) -> StepOutcome:
     """解除督办: tell the departments that the supervision is over."""
     changed = _change_parts(order)
-    told = build_events(events.WorkOrderSupervisionEnded, changed, at=now)
-    return StepOutcome(changed, told, messages=_build_supervision_messages(order, None))
+    emitted = build_events(events.WorkOrderSupervisionEnded, changed, at=now)
+    return StepOutcome(changed, emitted, messages=_build_supervision_messages(order, None))
 
 
 def assign(
@@ -216,8 +216,8 @@ def assign(
 def unassign(order: WorkOrder, department: str, *, now: datetime) -> StepOutcome:
     """Remove the assignee from a department's part. Its crew and its due time stay."""
     released = _change_parts(order, (department,), assignee=None)
-    told = build_events(events.WorkOrderAssigned, released, at=now, party=department, released=True)
-    return StepOutcome(released, told, detail={"party": department, "assignee": ""})
+    emitted = build_events(events.WorkOrderAssigned, released, at=now, party=department, released=True)
+    return StepOutcome(released, emitted, detail={"party": department, "assignee": ""})
 
 
 def _change_parts(order: WorkOrder, departments: tuple[str, ...] = (), **changes: Any) -> WorkOrder:

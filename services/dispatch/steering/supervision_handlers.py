@@ -29,7 +29,7 @@ from services.dispatch.work_order.callers import INTAKE, Caller
 from services.dispatch.work_order.corrections import handlers as corrections
 from services.dispatch.work_order.errors import NotCurrent, NotTheSandbox, UnknownOrder
 from services.dispatch.work_order.lifecycle import By
-from services.dispatch.work_order.persistence import StepInfo, save_outcome
+from services.dispatch.work_order.persistence import StepInfo, find_latest_order, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import WorkOrder
 from services.visibility import adjust_roles
@@ -108,7 +108,7 @@ def save_change(supervision: Supervision, change: SupervisionChange, uow: UnitOf
     """Save a supervision, and publish what has happened to it."""
     case_id = supervision.case_id
     uow.store(Supervisions).put(case_id, supervision)
-    order = _find_current_order(case_id, uow)
+    order = find_latest_order(case_id, uow)
     label = supervision.label or order
     assert label is not None, "a supervision without a label was given on an order"
     event = SupervisionChanged(
@@ -126,10 +126,10 @@ def save_change(supervision: Supervision, change: SupervisionChange, uow: UnitOf
 
 
 def report_departure(supervisor: UUID, uow: UnitOfWork) -> None:
-    """Have the inspectors told of each running supervision by somebody who has left the centre."""
+    """Tell the inspectors of each running supervision whose supervisor has left the centre."""
     for case_id in uow.connection.scalars(_HELD_BY, {"supervisor": supervisor}).all():
         # Like every handler, this locks a case's order before its supervision.
-        _find_current_order(case_id, uow)
+        find_latest_order(case_id, uow)
         if (supervision := find_supervision(case_id, uow)) is not None:
             save_change(supervision, SupervisionChange.SUPERVISOR_LEFT, uow)
 
@@ -158,7 +158,7 @@ def _supervise(
     entry = steps.check_instruction(
         command, by=require_account_id(uow.principal), role=by.role.value, now=uow.now
     )
-    order, earlier = _find_current_order(case_id, uow), uow.store(Supervisions).get(case_id)
+    order, earlier = find_latest_order(case_id, uow), uow.store(Supervisions).get(case_id)
     if (order or label).restriction.confidential:
         entry = replace(entry, text=mask_numbers(entry.text), instructed_by=mask_numbers(entry.instructed_by))
     entries = () if earlier is None else earlier.entries
@@ -184,7 +184,7 @@ def _end(case_id: UUID, uow: UnitOfWork, *, change: SupervisionChange, move: Ste
     if supervision is None:
         return
     save_change(replace(supervision, ended_at=uow.now), change, uow)
-    if (order := _find_current_order(case_id, uow)) is not None:
+    if (order := find_latest_order(case_id, uow)) is not None:
         save_outcome(steps.end_supervision(order, now=uow.now), uow, move)
 
 
@@ -204,11 +204,6 @@ def _load_current(order_id: UUID, uow: UnitOfWork) -> WorkOrder:
     if not is_current(order, uow):
         raise NotCurrent
     return order
-
-
-def _find_current_order(case_id: UUID, uow: UnitOfWork) -> WorkOrder | None:
-    record = uow.store(Cases).get(case_id)
-    return None if record is None else uow.store(Orders).get(record.order_id)
 
 
 def _build_label(case: WorkOrder | commands.SuperviseCase) -> CaseLabel:

@@ -25,7 +25,10 @@ _MISSED_LIMIT = (
 
 
 def _select(principal: Principal) -> Iterator[Query]:
-    """Select the supervisions that no department has; for an inspector, the others too unless just urged."""
+    """Select the supervised cases that are with no department.
+
+    An inspector also gets the other supervised cases, unless they were urged within a working day.
+    """
     query = select_todos(
         TodoKind.SUPERVISION,
         subject_id=sa.func.coalesce(_order.id, supervision.c.case_id),

@@ -24,7 +24,7 @@ case_absence = sa.Table(
 
 
 class CaseAbsence(msgspec.Struct, frozen=True):
-    """Whether only a conclusion may complete a case's order. The case may have no order yet."""
+    """Whether somebody's death or departure means that a case's order needs a conclusion to be completed."""
 
     case_id: UUID
     needs_conclusion: bool
@@ -41,7 +41,10 @@ def save_absence(event: CaseAbsenceNoted, uow: UnitOfWork) -> None:
 
 
 def check_plain_completion(order: WorkOrder, uow: UnitOfWork) -> None:
-    """Check that an order may be completed without a conclusion, as urgent work may. Raises: PersonAbsent."""
+    """Refuse to complete an order without a conclusion if it needs one. Urgent work never does.
+
+    Raises: PersonAbsent.
+    """
     is_urgent = order.danger or order.urgency is Urgency.URGENT
     if order.procedure in {Procedure.APPLICATION, Procedure.DISPUTE} and not is_urgent:
         found = uow.store(CaseAbsences).get(order.case_id)

@@ -7,14 +7,16 @@ from chassis.processing.events import on
 from contracts.department import OrderCityDeadlineChanged
 from contracts.intake.events import CaseCityDeadlineChanged
 from services.dispatch.work_order.decision import ToDepartment, get_due_time, is_open_to
-from services.dispatch.work_order.persistence import save_order, to_department
-from services.dispatch.work_order.repository import Cases, Orders
+from services.dispatch.work_order.persistence import find_latest_order, save_order, to_department
+from services.dispatch.work_order.repository import Cases
 
 
 def copy_city_deadline(event: CaseCityDeadlineChanged, uow: UnitOfWork) -> None:
-    """Change the latest order, even if it has ended, since a redirect copies the deadline from it."""
-    record = uow.store(Cases).get(event.case_id)
-    order = None if record is None else uow.store(Orders).get(record.order_id)
+    """Copy the city's deadline to the case's latest order, and tell the departments at work.
+
+    An order that has ended gets it too, since a redirect copies the deadline from there.
+    """
+    order = find_latest_order(event.case_id, uow)
     if order is None or order.city_due_at == event.city_due_at:
         return
     at_work = [each for each in order.departments if is_open_to(order, each)]

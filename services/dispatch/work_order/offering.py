@@ -243,7 +243,7 @@ def recall_for_merge(
 ) -> StepOutcome | None:
     """并案: recall the order of a merged case; None if it has already ended.
 
-    If the case has joined an incident, the incident's lead learns that its work continues under that.
+    If the case has joined an incident, the incident's lead is told that the work continues in the incident.
     """
     row = transition(
         order.state, Step.CASE_MERGED, build_guard_input(order, by=INTAKE, now=now), kind=Trigger.FACT

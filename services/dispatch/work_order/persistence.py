@@ -3,6 +3,7 @@
 from datetime import datetime
 from functools import partial
 from typing import NamedTuple
+from uuid import UUID
 
 from chassis.data.unit_of_work import UnitOfWork
 from chassis.lifecycle import Trigger
@@ -56,6 +57,12 @@ def load_for_step(command: OrderCommand, step: Step, uow: UnitOfWork) -> tuple[W
         raise NotTheSandbox
     check_version(order, getattr(command, "expected_version", None))
     return order, StepInfo(step, by)
+
+
+def find_latest_order(case_id: UUID, uow: UnitOfWork) -> WorkOrder | None:
+    """Lock and return a case's latest order, if it has one."""
+    record = uow.store(Cases).get(case_id)
+    return None if record is None else uow.store(Orders).get(record.order_id)
 
 
 def save_outcome(

@@ -15,7 +15,7 @@ from services.dispatch.work_order import department_handlers, handling
 from services.dispatch.work_order.callers import Caller
 from services.dispatch.work_order.errors import PartsOpen
 from services.dispatch.work_order.lifecycle import By, State, Step
-from services.dispatch.work_order.persistence import StepInfo, save_outcome
+from services.dispatch.work_order.persistence import StepInfo, find_latest_order, save_outcome
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import find_own_party, require_party
 
@@ -68,13 +68,10 @@ def sign_for_mediation(event: CaseProceeded, uow: UnitOfWork) -> None:
 
     Nothing happens unless the order is still on offer to that lead in the same cycle.
     """
-    record = None if event.department is UNSET else uow.store(Cases).get(event.case_id)
-    order = None if record is None else uow.store(Orders).get(record.order_id)
-    if order is None or (order.state, order.lead, order.cycle) != (
-        State.OFFERED,
-        event.department,
-        event.cycle,
-    ):
+    order = None if event.department is UNSET else find_latest_order(event.case_id, uow)
+    if order is None or order.state is not State.OFFERED:
+        return
+    if order.lead != event.department or order.cycle != event.cycle:
         return
     lead = Caller(By.DEPARTMENT, order.lead)
     detail = None if event.signed_by is UNSET else {"account": str(event.signed_by)}

@@ -263,7 +263,7 @@ def list_page(connection: Connection, filters: OrderFilters) -> list[OrderDetail
 
 
 def select_visible(reader: Principal, department: str | None = None, *, drills: bool = False) -> sa.Subquery:
-    """Select the orders that are not hidden from a reader who lists those of a department, or all."""
+    """Select the orders that are not hidden from a reader. `department` is the one whose list is read."""
     query = sa.select(_order).outerjoin(_case, _IS_OWN_CASE).where(_is_visible_to(reader, department))
     return (query if drills else query.where(~_order.c.sandbox)).subquery()
 

@@ -31,14 +31,14 @@ _URGED_SINCE = sa.bindparam("urged_since", type_=TIMESTAMP(timezone=True))
 
 
 def bind_urged_since(connection: Connection, now: datetime) -> dict[str, datetime]:
-    """Return the parameter of `awaits_department`: a working day ago, and before today."""
+    """Return the parameter of `awaits_department`: one working day ago, or midnight if that is earlier."""
     calendar = read_calendar(connection)
     day_ago = calendar.find_moment(calendar.measure_work_until(now) - calendar.hours.length)
     return {_URGED_SINCE.key: min(day_ago, get_day_start(to_local_day(now)))}
 
 
 def awaits_department(order: sa.FromClause) -> Expression:
-    """Return whether the district has urged an order within a working day. A danger is never put aside."""
+    """Return the condition that the district has urged an order within a working day; never a danger."""
     is_urged = sa.exists().where(
         _entry.order_id == order.c.id,
         _entry.step == inline("urge"),

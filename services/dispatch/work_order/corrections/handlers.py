@@ -28,7 +28,13 @@ from services.dispatch.work_order.corrections.taking_back import (
     resume_if_suspended,
 )
 from services.dispatch.work_order.lifecycle import State, Step
-from services.dispatch.work_order.persistence import StepInfo, save_order, save_outcome, save_redirect
+from services.dispatch.work_order.persistence import (
+    StepInfo,
+    find_latest_order,
+    save_order,
+    save_outcome,
+    save_redirect,
+)
 from services.dispatch.work_order.repository import Cases, Orders
 from services.dispatch.work_order.work_order import CaseRecord, WorkOrder
 
@@ -71,8 +77,7 @@ def correct_category(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
 
 def change_handling(event: CaseHandlingChanged, uow: UnitOfWork) -> None:
     """更改办理方式: save the new way of handling on the case's order; a replacing order inherits it."""
-    record = uow.store(Cases).get(event.case_id)
-    order = None if record is None else uow.store(Orders).get(record.order_id)
+    order = find_latest_order(event.case_id, uow)
     if order is None:
         return
     written = event.written is True
@@ -127,8 +132,7 @@ def mark_danger_certain(event: CaseDangerStated | CaseTextAdded, uow: UnitOfWork
     """
     if not event.danger or event.possible:
         return
-    record = uow.store(Cases).get(event.case_id)
-    order = None if record is None else uow.store(Orders).get(record.order_id)
+    order = find_latest_order(event.case_id, uow)
     if order is not None and order.possible:
         _flag_danger(event, uow)
 
@@ -138,8 +142,7 @@ def copy_restriction(event: CaseEvent, uow: UnitOfWork) -> None:
 
     The restriction on the latest order decides who may see any order of the case.
     """
-    record = uow.store(Cases).get(event.case_id)
-    if record is not None and (order := uow.store(Orders).get(record.order_id)) is not None:
+    if (order := find_latest_order(event.case_id, uow)) is not None:
         order = msgspec.structs.replace(order, restriction=event.restriction)
         save_order(order, uow)
         pass_on_if_sensitive(order, uow)
@@ -154,8 +157,7 @@ def offer_restored_case(event: CaseClassified, record: CaseRecord, uow: UnitOfWo
 
 def _flag_danger(event: CaseEvent, uow: UnitOfWork) -> WorkOrder | None:
     """Copy an event's danger flags to the case's order, and return the order."""
-    record = uow.store(Cases).get(event.case_id)
-    order = None if record is None else uow.store(Orders).get(record.order_id)
+    order = find_latest_order(event.case_id, uow)
     possible = event.possible is True
     if order is not None and (order.danger, order.possible) != (event.danger, possible):
         order = msgspec.structs.replace(
