@@ -71,7 +71,7 @@ def end_of_day(day: Expression) -> Expression:
 
 
 def get_day_end(day: date) -> datetime:
-    """Return `end_of_day` of a value."""
+    """Return the due time of something that is due on a local day, as `end_of_day` does in SQL."""
     return get_day_start(day + timedelta(days=1))
 
 

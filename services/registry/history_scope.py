@@ -15,11 +15,12 @@ from contracts.history import HistoryRange
 
 
 class HistoryScope(msgspec.Struct, frozen=True, kw_only=True):
-    """Whose history is read, by somebody who looks after them.
+    """The persons and households whose history is read, and the caller who reads it.
 
-    What names one of the `persons` belongs to it wherever it happened; each has their present household.
-    What names nobody belongs to it if it happened in one of the `households` since the day given for that.
-    `arrivals` are the days on which the persons moved in; the history of one person has none.
+    A record that names one of the `persons` is included wherever it was made; the values are their present
+    households. A record that names nobody is included if it was made in one of the `households` since the day
+    given for that. `arrivals` are the days on which the persons moved in; it is empty for one person's
+    history.
     """
 
     principal: Principal

@@ -48,7 +48,7 @@ class MisplacedColumn(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ClashingImport(msgspec.Struct, frozen=True, kw_only=True):
-    """An earlier import that the caller may undo, and how many faulty rows name people whom it wrote."""
+    """An earlier import that the caller may undo; `rows` counts faulty rows about people that it wrote."""
 
     import_id: UUID
     imported_at: datetime

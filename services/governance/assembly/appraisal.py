@@ -40,12 +40,12 @@ def record_appraisal(assembly: Assembly, command: RecordAppraisal, *, by: Actor,
 
 
 def build_event(assembly: Assembly, command: RecordAppraisal, *, by: Actor) -> MembersAppraised:
-    """Return the appraisal in force by person. Namesakes are matched in the order of their posts."""
-    members, waiting = assembly.appraisals[-1].members, _list_holders(assembly, command)
+    """Build the event for the latest appraisal. Members with the same name are matched in order of post."""
+    members, unmatched = assembly.appraisals[-1].members, _list_holders(assembly, command)
     has_failed = {}
     for member in members:
-        if holder := next((each for each in waiting if each.name == member.name), None):
-            waiting.remove(holder)
+        if holder := next((each for each in unmatched if each.name == member.name), None):
+            unmatched.remove(holder)
             has_failed[holder.person_id] = bool(member.has_failed)
     return MembersAppraised(
         assembly_id=assembly.id,
@@ -67,7 +67,8 @@ def _list_holders(assembly: Assembly, command: RecordAppraisal) -> list[OfficeHo
 def _check_names(members: tuple[AppraisedMember, ...], holders: list[OfficeHolder]) -> None:
     """Check that every member in office has exactly one row. Raises: Invalid."""
     named, known = Counter(each.name for each in members), Counter(each.name for each in holders)
-    if not members or Counter(each.name for each in holders if each.is_serving) - named:
+    missing = Counter(each.name for each in holders if each.is_serving) - named
+    if not members or missing:
         raise Invalid("appraise every member of the committee who is in office", field="members")
     if any(named[name] > number for name, number in known.items()):
         raise Invalid("name each member of the committee once", field="members")

@@ -153,7 +153,7 @@ def require_objections_answered(facts: GuardInput) -> None:
 
 
 def require_staff_come_first(facts: GuardInput) -> None:
-    """The community's staff enter it only before supervisors or the district do, and before it is final.
+    """Staff record an appraisal only until supervisors or the district do, or the assembly is final.
 
     Raises: IllegalTransition, Conflict.
     """
@@ -172,7 +172,7 @@ def require_held(facts: GuardInput) -> None:
 
 
 def require_recent_if_supervisor(facts: GuardInput) -> None:
-    """A supervisor records it within 30 days of the assembly. Raises: Conflict."""
+    """A supervisor records an appraisal within 30 days of the assembly. Raises: Conflict."""
     if facts.by is Role.RESIDENT and facts.now > facts.existing.met_at + _TO_APPRAISE:
         raise Conflict(
             "the assembly met more than 30 days ago; ask the district to record or correct its appraisal"

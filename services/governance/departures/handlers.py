@@ -18,7 +18,7 @@ _OF_STATUS = {PersonStatus.DECEASED: Departure.DIED, PersonStatus.MOVED_AWAY: De
 
 
 def record_change(event: PersonChanged, uow: UnitOfWork) -> None:
-    """Record a death, its undoing or a move. A move within a community concerns no decision."""
+    """Record a death, an undone death or a move. A move within a community is ignored."""
     before = uow.store(LatestChanges).get(event.person_id)
     if event.change is Change.MOVE_IN_COMMUNITY or (before and before.departure is Departure.DELETED):
         return
@@ -36,7 +36,7 @@ def record_deletion(event: PersonDeleted, uow: UnitOfWork) -> None:
 
 
 def _apply(after: LatestChange, uow: UnitOfWork) -> None:
-    """Store a change, and tell each matter that has lost the person or has them back."""
+    """Store a change, and notify each matter for which the person is now gone, or is back."""
     store, person_id = uow.store(LatestChanges), after.person_id
     before = store.get(person_id)
     store.put(person_id, after)

@@ -42,7 +42,7 @@ _RUNNING_ELECTIONS = "WHERE took_office_on IS NULL AND called_off_for IS NULL"
 
 
 class Naming(NamedTuple):
-    """A matter of `community` that has named the person `since` some time.
+    """An open matter of a `community` in which a person is named, and `since` when.
 
     `persons` are to be told besides the staff who run the matter. If it `outlasts_moves`, only a death or a
     deletion concerns it.
@@ -57,7 +57,10 @@ class Naming(NamedTuple):
 
 
 def list_namings(connection: Connection, person_id: UUID, *, removed_since: datetime | None) -> list[Naming]:
-    """Return the open matters that name a person, and the registers that have lost them `removed_since`."""
+    """Return the open matters that name a person.
+
+    Registers from which the person was removed at or after `removed_since` are included.
+    """
     return [
         *_iter_seats(connection, person_id, removed_since),
         *_iter_hearings(connection, person_id),
@@ -98,7 +101,7 @@ def _iter_votes(connection: Connection, person_id: UUID) -> Iterator[Naming]:
 
 
 def _name_vote(vote: Vote, since: datetime) -> Naming:
-    """Return a vote as its organisers know it: a round belongs to its election."""
+    """Return the `Naming` for a vote; for a round of an election, that of the election."""
     if vote.election_id is None:
         return Naming(NamingMatter.VOTE, vote.id, vote.community, since)
     presiding = tuple(each.person_id for each in vote.presiding)

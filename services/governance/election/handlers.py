@@ -245,7 +245,7 @@ def _load_as_member(message: commands.ElectionCommand, uow: UnitOfWork) -> tuple
 
 
 def _keep_if_binding(found: Sequence[Housemates] | UnsetType, held: Sequence[Vote]) -> Sequence[Housemates]:
-    """Return the housemates that the register knows, unless the election runs under the earlier rules."""
+    """Return the housemates that were found, or none if the election does not follow the register."""
     return (found or ()) if rounds.follows_register(held) else ()
 
 

@@ -27,8 +27,8 @@ from services.governance.vote.vote import Vote
 def find_result_day(election: Election, held: Sequence[Vote]) -> date | None:
     """Return the day on which the first winner was announced; in a by-election, the director.
 
-    A recount does not move that day, or it would buy the outgoing committee time. An election that does
-    not follow the register has no such day: its handover counts from taking office.
+    A recount does not move that day, because that would delay the handover. An election that does not follow
+    the register has no such day: its handover counts from taking office.
     """
     if election.called_off_for is not None or not follows_register(held):
         return None

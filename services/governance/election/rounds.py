@@ -55,7 +55,8 @@ def begin_first_round(
     if command.form not in {RollKind.ADULTS, RollKind.HOUSEHOLDS, RollKind.REPRESENTATIVES}:
         raise Invalid(field="form", reason="not_one_of_these")
     kind = RollKind(command.form)
-    rule = get_rule("CN-2026.election" + (".representatives" if kind is RollKind.REPRESENTATIVES else ""))
+    is_by_representatives = kind is RollKind.REPRESENTATIVES
+    rule = get_rule("CN-2026.election.representatives" if is_by_representatives else "CN-2026.election")
     title, posts = (
         fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH),
         _validate_posts(command),
@@ -269,7 +270,7 @@ def drop_left_out(election: Election, won: Sequence[Nominee]) -> list[Nominee]:
 
 
 def follows_register(rounds: Sequence[Vote]) -> bool:
-    """Return whether moves and households bear on an election, by the rules that it was called under."""
+    """Return whether an election takes moves and shared households in the register into account."""
     return not rounds or rounds[-1].follows_register
 
 

@@ -27,8 +27,8 @@ def decide_left_out(
 ) -> tuple[LeftOut, ...]:
     """Return the winners who take no office. `gone` holds those who have died or left.
 
-    The register can be wrong, and the outgoing committee's staff keep it. So it takes no seat by itself: the
-    district decides, also who gives way to a close relative (article 8).
+    The register can be wrong, and the outgoing committee's staff keep it. So nobody loses a seat
+    automatically: the district decides, also which of two close relatives gives way (article 8).
 
     Raises: Conflict, PleaseConfirm, Invalid.
     """

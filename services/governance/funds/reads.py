@@ -75,9 +75,9 @@ def sum_budget(connection: Connection, community: str, *, since: date, until: da
 def list_statements(
     connection: Connection, *communities: str, since: date, until: date
 ) -> tuple[FundStatement, ...]:
-    """Return the statement of each fund for a period. Of several communities, it is their joint one.
+    """Return the statement of each fund for a period, summed over the given communities.
 
-    What one of them has passed to another is left out.
+    Transfers between these communities are left out.
     """
     params = {"communities": list(communities), "since": since, "until": until}
     return tuple(fetch_values(connection, FundStatement, _STATEMENTS, params))

@@ -30,7 +30,10 @@ CANNOT_ACT = frozenset({Departure.DIED, Departure.DELETED})
 
 
 class LatestChange(msgspec.Struct, frozen=True, kw_only=True):
-    """A person's latest change. `community` is where they have `MOVED`; an undone death has no departure."""
+    """A person's latest death, move or deletion.
+
+    `community` is where they have moved to, if they have. `departure` is None after an undone death.
+    """
 
     person_id: UUID
     departure: Departure | None
@@ -38,7 +41,7 @@ class LatestChange(msgspec.Struct, frozen=True, kw_only=True):
     changed_at: datetime
 
     def find_departure(self, community: str, *, since: datetime) -> Departure | None:
-        """Return why the person is lost to a matter of `community` that has named them `since` then.
+        """Return why the person is gone for a matter of `community` that named them at the time `since`.
 
         An earlier move does not count, because the boundaries may have changed after it.
         """

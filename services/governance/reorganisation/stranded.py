@@ -19,7 +19,7 @@ SELECT id, community, ARRAY(
 
 
 def report_stranded(event: ReorganisationInForce, uow: UnitOfWork) -> None:
-    """Tell each heir about the representatives, and the district about the elections that are left over."""
+    """Publish news of the representatives and running elections that dissolved communities leave behind."""
     heirs = {each.community: each.heir for each in event.ended}
     stranded = [
         (NamingMatter.REGISTER, derive_register_id(code), code, ())

@@ -108,8 +108,8 @@ def list_doubted_for_residents(text: str, code: str | None) -> tuple[Subject, ..
 
     Use this for a question that is put to residents.
     """
-    theirs = (each for each in match_text(text).subjects if each.of_owners)
-    return tuple(dict.fromkeys((*list_doubted_subjects(text, code), *theirs)))
+    of_owners = (each for each in match_text(text).subjects if each.of_owners)
+    return tuple(dict.fromkeys((*list_doubted_subjects(text, code), *of_owners)))
 
 
 def _sort_subjects(codes: set[str]) -> tuple[Subject, ...]:

@@ -57,7 +57,8 @@ def get_count_desk(database: Database, principal: Principal, query: GetCountDesk
     Raises: UnknownVote, Forbidden.
     """
     with database.snapshot() as connection:
-        (vote, polling, sizes), now = _read(connection, query.vote_id), cell_now(connection)
+        vote, polling, sizes = _read(connection, query.vote_id)
+        now = cell_now(connection)
         box_access.require_reader(vote, principal)
         leads = is_leader(vote, principal)
         preview = _preview_result(connection, vote, polling) if leads and polling is not None else None

@@ -33,22 +33,23 @@ def find_roll_time(connection: Connection, vote: Vote) -> datetime:
 def find_gone(
     connection: Connection, vote: Vote, person_ids: Collection[UUID], *, before: datetime | None = None
 ) -> dict[UUID, Departure]:
-    """Return which of these persons have died, or have left since the roll, as recorded `before` a time.
+    """Return which of these persons have died, or have left since the roll was made, and how.
 
-    An earlier move does not count, since a ruling can add somebody who lives elsewhere. Owners need not live
-    here at all.
+    With `before`, later changes are ignored. A move before the roll does not count, since a ruling can add
+    somebody who lives elsewhere. No move counts for owners, who need not live here.
     """
     changes = LatestChanges.find(connection, person_ids) if person_ids else {}
     if not changes:
         return {}
     since, is_by_home = find_roll_time(connection, vote), vote.roll_kind is not RollKind.OWNERS
-    return {
-        key: departure
-        for key, each in changes.items()
-        if (departure := each.find_departure(vote.community, since=since))
-        and (departure in CANNOT_ACT or (is_by_home and since <= each.changed_at))
-        and (before is None or each.changed_at < before)
-    }
+    gone = {}
+    for key, change in changes.items():
+        departure = change.find_departure(vote.community, since=since)
+        if departure is None or (before is not None and change.changed_at >= before):
+            continue
+        if departure in CANNOT_ACT or (is_by_home and since <= change.changed_at):
+            gone[key] = departure
+    return gone
 
 
 def do_moves_end_mandates(vote: Vote) -> bool:
@@ -65,7 +66,7 @@ def find_barred(
 
 
 def refuse_barred(vote: Vote, person_ids: Collection[UUID], uow: UnitOfWork, **details: str) -> None:
-    """Refuse a mandate, or its use, unless one of these persons can be a party to it. Raises: Conflict."""
+    """Refuse a mandate, or its use, if all of these persons have died or left. Raises: Conflict."""
     able = filter_able(person_ids, uow)
     if not able:
         refuse_dead(person_ids, uow, **details)
@@ -106,7 +107,7 @@ def list_open_mandates(connection: Connection, vote: Vote) -> list[Mandate]:
 
 
 def list_lapsed_givers(connection: Connection, vote: Vote) -> frozenset[UUID]:
-    """Return the givers of the mandates that lost a party before they could be used.
+    """Return the givers of unused mandates whose giver or holder has died or left.
 
     Only the signing list shows who has voted at a box, so a change after the polls open is left out.
     """
@@ -117,7 +118,7 @@ def list_lapsed_givers(connection: Connection, vote: Vote) -> frozenset[UUID]:
 
 
 def list_departed(connection: Connection, vote: Vote) -> tuple[DepartedPerson, ...]:
-    """Return the persons about whom a vote's organisers have to decide."""
+    """Return the candidates and the parties to open mandates who have died or left."""
     mandates = list_open_mandates(connection, vote)
     named = (
         (NamedAs.CANDIDATE, list_standing(vote), find_gone),

@@ -38,7 +38,7 @@ def list_proxies(connection: Connection, vote: Vote) -> list[Proxy]:
 def drop_lapsed(
     connection: Connection, vote: Vote, items: tuple[EntitlementView, ...], *, holder: UUID
 ) -> tuple[EntitlementView, ...]:
-    """Return somebody's entitlements without the unused ones of mandates that have lapsed."""
+    """Return a holder's entitlements, without those that are unused and whose mandate has lapsed."""
     unused = {each.entitlement_id for each in items if each.by_mandate and not each.participated}
     proxies = list_proxies(connection, vote) if unused else []
     lapsed = unused - {

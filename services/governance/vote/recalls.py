@@ -22,7 +22,11 @@ def find_member(command: VoteContent) -> OfficeHolder | None:
 
 
 def list_elections(command: VoteContent) -> set[UUID]:
-    """Return the elections of the members whom a recall can be about; none if that may be anybody else."""
+    """Return the ids of the elections that chose the member to be recalled.
+
+    If the draft names nobody, return those of all members in office, or none if the committee was not elected
+    in this system.
+    """
     if member := find_member(command):
         return {member.election_id}
     members = _get_facts(command).members
@@ -33,9 +37,10 @@ def list_elections(command: VoteContent) -> set[UUID]:
 def validate_recall(
     command: VoteContent, principal: Principal, *, community: str, forms: Collection[RollKind | None]
 ) -> dict[str, Any]:
-    """Return the fields that a draft has because it is a recall, or because it is none.
+    """Validate the parts of a draft that concern a recall, and return them as fields of the vote.
 
-    `forms` are those that the recall may have, or empty for any. A recall that names nobody ends no post.
+    `forms` are the kinds of roll that the recall may use; empty allows any. A recall that names nobody ends
+    no post.
 
     Raises: Forbidden, Invalid, UnsuitableRule.
     """

@@ -148,7 +148,7 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def second_chance_until(self) -> datetime | None:
-        """Until when those whose ballots were destroyed can ask for a proxy or the mobile box."""
+        """The time until which voters whose ballots were destroyed can ask for a proxy or the mobile box."""
         return self.polls_open_at if self.destroyed and self.state is State.OPEN else None
 
     @property

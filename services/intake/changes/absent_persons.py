@@ -29,7 +29,7 @@ class AbsenceStore(TableStore[UUID, Absence], table=absent_persons, upsert=True)
 
 
 def admit_persons(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
-    """Return a step whose case has the absences of the persons that it has just named.
+    """Copy the known absences of the persons that a step has just named into its case.
 
     Raises: Invalid if one of them has died, and Conflict if a newly named one was deleted, unless the step
     reports a danger or violence.

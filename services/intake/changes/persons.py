@@ -46,7 +46,7 @@ AND NOT absent @> jsonb_build_array(jsonb_build_object('person_id', person_id))
 
 
 def apply_person_change(event: PersonChanged, uow: UnitOfWork) -> None:
-    """Record that somebody has died, left or returned; their applications go with them in the district."""
+    """Record that somebody has died, left or returned. After a local move, their applications follow."""
     cases = _record(Absence(person_id=event.person_id, cause=_CAUSES.get(event.status)), uow)
     if event.status is PersonStatus.RESIDENT:
         for case in cases:
@@ -61,7 +61,7 @@ def apply_deletion(event: PersonDeleted, uow: UnitOfWork) -> None:
 
 
 def note_missed_absences(database: Database) -> None:
-    """Mark the procedures that were being stored just as the news about one of their persons arrived."""
+    """Add absences to the cases that missed them, because they were being saved at the same moment."""
     with database.writing(Context.for_system()) as uow:
         for person_id in uow.connection.scalars(_UNNOTED).all():
             if absence := uow.store(AbsenceStore).get(person_id):
@@ -69,7 +69,7 @@ def note_missed_absences(database: Database) -> None:
 
 
 def note_absence(case: Case, absence: Absence, uow: UnitOfWork) -> Case:
-    """Save an absence in a locked case, which waits for its reporter only while they are there."""
+    """Save an absence in a locked case, and stop or resume waiting for its reporter accordingly."""
     tells_lead = not case.work.returned and may_tell_department(uow.connection, case, case.work.lead)
     outcome = steps.note_absence(case, absence, tells_lead=tells_lead, now=uow.now)
     if outcome.case is case:
@@ -107,10 +107,10 @@ def _record(absence: Absence, uow: UnitOfWork) -> list[Case]:
 
 
 def _follow_applicant(case: Case, event: PersonChanged, uow: UnitOfWork) -> None:
-    """Give an application to the window of its applicant's new home; `doors` adds the address.
+    """Move an application to its applicant's new grid; `doors.py` adds the address later.
 
-    The case keeps the code of the new building, so that it follows that. One that has been set aside follows
-    it when it is restored.
+    The case remembers the new building, so that it moves with it. A cancelled or refused case moves only when
+    it is restored.
     """
     applicant = CasePerson(person_id=event.person_id, part=PersonPart.APPLICANT)
     if not (applicant in get_record(case).persons and get_application(case)):

@@ -87,9 +87,8 @@ def follow_buildings(database: Database) -> None:
 
 
 def _follow_building(case: Case, uow: UnitOfWork) -> bool:
-    building = uow.store(PlaceStore).get(
-        case.place.building.code if case.place.building else case.place.watch_building or ""
-    )
+    code = case.place.building.code if case.place.building else case.place.watch_building
+    building = uow.store(PlaceStore).get(code or "")
     grid = find_grid(uow, building.parent) if building and building.parent else None
     if grid is not None:
         transfer(case, grid, MovedWith.BUILDING, uow)
@@ -162,7 +161,7 @@ def _map_dissolved_streets(heirs: dict[str, str | None], uow: UnitOfWork) -> dic
 
 
 def move_all(database: Database) -> None:
-    """Move the open cases of all changed places, also one that raced with the change or was reopened."""
+    """Move the open cases of all places that have changed, including reopened cases."""
     with database.reading() as connection:
         changes = load_grid_changes(connection)
         streets = {row[0]: row[1] for row in connection.execute(_HEIRS_OF_STREETS)}

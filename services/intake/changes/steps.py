@@ -49,10 +49,10 @@ def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetim
     if part == REPORTER:
         # Only the dispatcher ends the wait for a secret reporter.
         is_awaited = case.state is State.AWAITING_REPORTER and is_secret(case)
-        return _tell(noted, {"news": news}, now) if is_awaited else Outcome(noted, (), ())
+        return _emit_without_entry(noted, {"news": news}, now) if is_awaited else Outcome(noted, (), ())
     fields = {"news": news, "lead": case.work.lead if tells_lead else None, "for_window": not is_secret(case)}
     if is_secret(case) or (case.work.lead is not None and not tells_lead):
-        return _tell(noted, fields | {"needs_conclusion": False}, now)
+        return _emit_without_entry(noted, fields | {"needs_conclusion": False}, now)
     return advance(
         noted,
         check_timer_step(noted, Step.NOTE_ABSENCE, now),
@@ -139,7 +139,7 @@ def _needs_conclusion(case: Case) -> bool:
     return AbsenceCause.DECEASED in causes
 
 
-def _tell(case: Case, fields: Values, now: datetime) -> Outcome:
+def _emit_without_entry(case: Case, fields: Values, now: datetime) -> Outcome:
     """Emit the event without a timeline entry."""
     counted = case.with_changes(emitted=case.emitted + 1)
     return Outcome(counted, (build_event(CaseAbsenceNoted, case, now, fields),), ())

@@ -120,6 +120,9 @@ def _build_danger_view(
     plan = plan_rescue(rescue, found, recogniser, categories.get)
     destination = plan.rescuer or plan.named
     spoken = case.machine_words if case.current_alarm.transcribed else ()
+    is_only_transcribed = (
+        bool(spoken) and case.danger.status is DangerStatus.SUSPECTED and not case.danger.due_at
+    )
     return OpenDanger(
         case_id=case.case_id,
         number=case.number,
@@ -144,8 +147,7 @@ def _build_danger_view(
         certain=case.certain,
         denied=case.danger_denied,
         rescue_id=case.danger.rescue_id,
-        transcribed=bool(spoken and case.danger.status is DangerStatus.SUSPECTED and not case.danger.due_at)
-        or UNSET,
+        transcribed=is_only_transcribed or UNSET,
     )
 
 

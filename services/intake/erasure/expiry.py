@@ -60,7 +60,8 @@ def needs_files(case: Case, *, before: datetime) -> bool:
     ways, and the report can be restored. An applicant's papers expire however the application has ended.
     """
     if case.has_papers and not may_accuse(case):
-        return (ended_at := case.ending.aside_at or case.ending.archived_at) is None or ended_at >= before
+        ended_at = case.ending.aside_at or case.ending.archived_at
+        return ended_at is None or ended_at >= before
     ended_at = case.ending.aside_at if case.state is State.MERGED else case.ending.archived_at
     if ended_at is None or ended_at >= before:
         return True

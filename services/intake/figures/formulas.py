@@ -103,10 +103,10 @@ class RankingEntry(NamedTuple):
 
 def compute_ratio(figure: str, counters: Mapping[str, int]) -> Ratio:
     """Compute one group's figure from its counters."""
-    above, below = (_sum_counters(names, counters) for names in get_formula(figure))
+    numerator, denominator = (_sum_counters(names, counters) for names in get_formula(figure))
     if figure == OVERALL:
-        return Ratio(above - counters.get(REPLACED_SATISFIED, 0), below - counters.get(REPLACED, 0))
-    return Ratio(above, below)
+        return Ratio(numerator - counters.get(REPLACED_SATISFIED, 0), denominator - counters.get(REPLACED, 0))
+    return Ratio(numerator, denominator)
 
 
 def _sum_counters(names: tuple[str, ...], counters: Mapping[str, int]) -> int:

@@ -61,7 +61,9 @@ def carry_over_misses(database: Database) -> None:
     with database.writing(Context.for_system()) as uow:
         found = uow.connection.execute(_NOT_CARRIED, {"no_place": NO_PLACE, "apart": _COUNTED_APART})
         late_report: dict[UUID, UUID] = {row.main_id: row.case_id for row in found}
-        for locked in uow.store(CaseStore).lock_unlocked(list(late_report)) if late_report else ():
+        if not late_report:
+            return
+        for locked in uow.store(CaseStore).lock_unlocked(list(late_report)):
             main, entries = locked, uow.store(Timeline).timeline_of(locked)
             own = reduce(Tally.with_entry, entries, _start_tally(entries[0]))
             for miss in _find_misses(reads.load_timeline(uow.connection, late_report[main.case_id])):
@@ -72,7 +74,7 @@ def carry_over_misses(database: Database) -> None:
 
 
 def keep_late_answer(main: Case, uow: UnitOfWork) -> None:
-    """Keep the miss of a case's previous cycle, which an answer in time would otherwise undo."""
+    """Record that the previous cycle was answered late, so that a timely answer now does not hide it."""
     entries = uow.store(Timeline).timeline_of(main)
     earlier = [each for each in entries if each.cycle < main.work.cycle and not each.late]
     before, own = (reduce(Tally.with_entry, each, _start_tally(entries[0])) for each in (earlier, entries))
@@ -97,7 +99,7 @@ def _find_misses(entries: Iterable[Entry]) -> Iterator[_Miss]:
 
 
 def _record_miss(main: Case, miss: _Miss, own: Tally, *, now: datetime) -> Outcome:
-    """Add two timeline entries to a main case: one takes a missed limit over, the other ends it late."""
+    """Record a missed limit on a main case: one timeline entry takes the limit over, and one ends it late."""
 
     def record(case: Case, step: Step, detail: dict[str, str]) -> Outcome:
         return advance(case, check_timer_step(case, step, now), Actor(By.SYSTEM, now), detail=detail)

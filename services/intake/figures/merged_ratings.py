@@ -71,8 +71,8 @@ def _select_changes(since: date, until: date) -> sa.CTE:
     """Select the period's cases whose rating is added, or whose return visits are replaced.
 
     An added rating counts in the rater's own place, and for the lead and the category of the main case. The
-    figures must not tie a confidential report to another one. So it replaces no other, and a rating counts
-    for no lead or category if either report is confidential.
+    figures must not link a confidential report to another report. So its rating replaces no return visit, and
+    no rating counts for a lead or category if either report is confidential.
     """
     verdict, main = _select_verdicts(since).subquery().c, models.cases.alias().c
     homes = (
@@ -127,7 +127,7 @@ def count_changes(
 def build_ratio(
     scope: Scope, group: str, is_member: Condition, places: Regrouping, *, since: date, until: date
 ) -> tuple[Expression, Expression]:
-    """Return the SQL for what a row of `figure_case` adds to both counts of a group's figure."""
+    """Return the SQL for what a row of `figure_case` adds to a group's numerator and denominator."""
     changes = _select_changes(since, until)
     in_group = sa.true() if scope is Scope.DISTRICT else build_group(changes, scope, places) == group
 

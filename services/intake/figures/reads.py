@@ -199,10 +199,12 @@ def build_contribution(
     if scope is Scope.CATEGORY and group == UNCLASSIFIED:
         is_member = sa.or_(is_member, f.category.is_(None))
     if ADDED in formula.denominator:
-        above, below = merged_ratings.build_ratio(scope, group, is_member, places, **period._asdict())
+        numerator, denominator = merged_ratings.build_ratio(
+            scope, group, is_member, places, **period._asdict()
+        )
         is_member = sa.true()
     else:
-        above, below = add_counters(formula.numerator, now), add_counters(formula.denominator, now)
+        numerator, denominator = add_counters(formula.numerator, now), add_counters(formula.denominator, now)
     if OVERDUE in formula.denominator:
         missed = HAS_MISSED_LIMIT
         if scope in {Scope.DEPARTMENT, Scope.UNIT}:
@@ -211,11 +213,11 @@ def build_contribution(
                 is_here = places.build_community(f.grid, f.community) == group
                 missed = sa.or_(missed, sa.and_(is_here, has_key(f.missed_by, inline(COMMUNITY_WORK))))
             is_member = sa.or_(is_member, missed)
-        above = sa.case((missed, inline(MISSED["on_time"])), else_=above)
-        below = sa.case((missed, inline(MISSED["fell_due"])), else_=below)
-    adds_something = sa.or_(above > inline(0), below > inline(0))
+        numerator = sa.case((missed, inline(MISSED["on_time"])), else_=numerator)
+        denominator = sa.case((missed, inline(MISSED["fell_due"])), else_=denominator)
+    adds_something = sa.or_(numerator > inline(0), denominator > inline(0))
     is_counted = sa.and_(f.day >= period.since, f.day < period.until, is_member, adds_something)
-    return Contribution(above, below, is_counted)
+    return Contribution(numerator, denominator, is_counted)
 
 
 def add_counters(names: tuple[str, ...], now: datetime | Expression) -> Expression:

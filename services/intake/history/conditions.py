@@ -52,9 +52,8 @@ def is_listed_application(subject: HistorySubject) -> Condition:
 def is_listed_report(subject: HistorySubject, visibility: Visibility) -> Condition:
     """Return the condition that a report is listed for a clerk. It needs `load_public_params`.
 
-    Unless the window took it, a report that is placed at a flat is listed only if that is, or was, its
-    reporter's home. A building, whose page is printed for visits, has only the public problems and faults
-    that are placed at it.
+    A report about a flat is listed only if that is, or was, its reporter's home, or if the window took it. A
+    building's page is printed for visits, so it lists only public problems and faults.
     """
     own_homes = [
         f"{each.person_id} {home}"

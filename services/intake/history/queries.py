@@ -111,7 +111,7 @@ def _build_entry(
 
 
 def _limit_to_progress(entry: HistoryEntry, case: Case) -> HistoryEntry:
-    """Return what a window may know of an application at another window, which it cannot open."""
+    """Reduce the entry of another community's application, which the clerk cannot open, to its progress."""
     return replace(
         entry,
         case_id=None,

@@ -75,7 +75,7 @@ def _list_returns(connection: Connection, case: Case, principal: Principal) -> I
 
 
 def _list_links(connection: Connection, case_id: UUID, principal: Principal) -> Iterator[LinkedTicket]:
-    """Yield the links to cases that the caller may read, since a link says that one person has called."""
+    """Yield the links to cases that the caller may read. Others would reveal that one person made both."""
     rows = connection.execute(_LINKED, {"case_id": case_id}).mappings().all()
     found = reads.find_cases(connection, [each["case_id"] for each in rows]) if rows else {}
     for row in rows:

@@ -84,7 +84,7 @@ def _list_additions(ticket: Ticket, case: Case, wording: AddTicketChanges) -> li
 
 
 def _split_sentences(text: str) -> dict[str, str]:
-    """Return the sentences of a text, each with a closing mark, by their normal form."""
+    """Return the sentences of a text, each ending in a punctuation mark, keyed by their normalised form."""
     found = (each.strip() for part in text.split(REMARKS) for each in _SENTENCE.findall(part))
     return {
         key: each if each[-1] in _ENDS else f"{each}。"
@@ -98,11 +98,13 @@ def _normalise(text: str) -> str:
 
 
 def _is_known(sentence: str, known: Collection[str]) -> bool:
-    return sentence in known or any(_masks(each, sentence) or _masks(sentence, each) for each in known)
+    return sentence in known or any(
+        _is_masked_form(each, sentence) or _is_masked_form(sentence, each) for each in known
+    )
 
 
-def _masks(masked: str, plain: str) -> bool:
-    """Return whether two sentences differ in one masked name, as when a file lacks the caller's column."""
+def _is_masked_form(masked: str, plain: str) -> bool:
+    """Return whether `masked` is the sentence `plain` with one name masked."""
     if MASK not in masked:
         return False
     parts = masked.split(MASK)

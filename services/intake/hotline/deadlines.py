@@ -59,7 +59,7 @@ _TO_REMIND = (
 
 
 def advance_deadline(case: Case, due_at: datetime | None, uow: UnitOfWork) -> None:
-    """Give a locked case a ticket's deadline at once, unless it has an earlier one that is still ahead."""
+    """Give a locked case a ticket's deadline, unless it has an earlier one that has not passed."""
     if due_at is not None and not (case.work.city_due_at and uow.now < case.work.city_due_at < due_at):
         _set_deadline(case, due_at, uow)
 
@@ -71,7 +71,7 @@ def _set_deadline(case: Case, due_at: datetime | None, uow: UnitOfWork) -> None:
 
 
 def pass_on_deadlines(database: Database) -> None:
-    """Give each open case the earliest deadline of the tickets that wait for it, and take back all others."""
+    """Give each open case the earliest deadline of the tickets that wait for it, or none if none waits."""
     while _pass_on_batch(database) == _BATCH_SIZE:
         pass
 
@@ -94,7 +94,7 @@ def _find_outdated(uow: UnitOfWork) -> dict[UUID, datetime | None]:
 
 
 def remind_holders(database: Database) -> None:
-    """Remind of the city's deadline a working day before it and after it, where it is the earlier one."""
+    """Send reminders a working day before the city's deadline, and after it, if it precedes our own."""
     while _remind_batch(database) == _BATCH_SIZE:
         pass
 
@@ -120,7 +120,7 @@ def _remind(case: Case, waits_for: str | None, uow: UnitOfWork) -> None:
     holders: Values = (
         {"lead": case.work.lead, "co_handlers": case.work.co_handlers}
         if waits_for is None
-        # A caller owes the city nothing; the dispatcher can stop waiting for the answer.
+        # If the case waits for its caller, remind the dispatcher, who can stop waiting.
         else {"waits_for": By.DISPATCHER if waits_for == By.REPORTER else waits_for}
     )
     _announce(case, CaseCityReminded, {"city_due_at": due_at, "passed": due_at < uow.now, **holders}, uow)

@@ -89,7 +89,7 @@ def select_replied() -> Query:
 
 
 def settle_tickets(database: Database) -> None:
-    """Mark the tickets whose case has ended and is replied to, so that 待办 need not examine all there are.
+    """Mark the tickets whose case has ended and whose reply is confirmed, so that 待办 can skip them.
 
     A case that is open again loses the mark.
     """

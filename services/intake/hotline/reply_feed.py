@@ -52,7 +52,10 @@ def list_replies(database: Database, principal: Principal, query: ListRepliesToC
 
 
 def _find_last_read(connection: Connection, after: _Position) -> int:
-    """Return the sequence to continue from. A cell that was restored from a backup uses sequences again."""
+    """Return the sequence number to continue from.
+
+    After a restore, numbers are used again. If the cursor's number has another time, its time decides.
+    """
     at_cursor = sa.select(replies.c.at).where(replies.c.sequence == after.sequence)
     if after == _START or connection.scalar(at_cursor) == after.at:
         return after.sequence

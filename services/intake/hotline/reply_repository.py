@@ -56,10 +56,11 @@ class Replies(TableJournal[Reply], table=replies):
 
 
 def select_standings(of_tickets: Condition) -> sa.Subquery:
-    """Select how the replies of some tickets stand.
+    """Select the reply status of the tickets that meet a condition.
 
-    The columns are `case_id`, `round` and `basis`, the `state` and `state_since` of the case that is handled,
-    whether it `has_outcome` to tell the city, and whether the latest reply `is_confirmed` on this basis.
+    The columns are `case_id`, `round`, and the `state` and `state_since` of the main case. `basis` is a hash
+    that changes whenever the result does. `has_outcome` says whether there is something to tell the city, and
+    `is_confirmed` whether the latest reply was confirmed on the present basis.
     """
     own, above, main = cases.alias("own"), cases.alias("above"), cases.alias("main")
     chain = (

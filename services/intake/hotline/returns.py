@@ -80,9 +80,10 @@ def _load_main(case: Case, uow: UnitOfWork) -> Case:
 def _choose_deadline(
     ticket: Ticket, command: ReturnTicket, *, has_ended: bool, now: datetime
 ) -> datetime | None:
-    """Return the deadline of the new round. One that ran out with the last round does not count again."""
+    """Return the deadline of the new round; None if it is still the last round's, and has passed."""
     due_at = command.notice.due_at or ticket.due_at
-    return None if has_ended and due_at is not None and due_at == ticket.due_at and due_at < now else due_at
+    has_run_out = has_ended and due_at is not None and due_at == ticket.due_at and due_at < now
+    return None if has_run_out else due_at
 
 
 def _start_linked_case(case: Case, command: ReturnTicket, uow: UnitOfWork) -> Case:

@@ -109,9 +109,10 @@ class DeadlineChange(CityDeadlineChange, frozen=True, kw_only=True):
 
 
 class Return(msgspec.Struct, frozen=True, kw_only=True):
-    """A return by the city, under this `number`. Its reason is the case's addition with that index.
+    """A return of a ticket by the city.
 
-    `rejected` is the case and the cycle whose result the city has sent back, if there was one.
+    `number` is the ticket number under which it came back. `addition` is the index of the case's addition
+    that holds the reason. `rejected` is the case and the cycle whose result was sent back, if there was one.
     """
 
     at: datetime
@@ -196,7 +197,7 @@ def attach(command: ImportTicket, case_id: UUID, uow: UnitOfWork) -> None:
 
 
 def mark_address(address: str) -> str:
-    """Return what identifies an address from the city, even after a dispatcher has corrected the case's."""
+    """Return a short hash by which the city's address is recognised after the case's has been corrected."""
     return hash_ticket_text(address)[:_MARK_LENGTH]
 
 
@@ -348,7 +349,7 @@ def _build_view(
 
 
 def build_standing(ticket: Ticket, case: Case, main: Case) -> ReturnStanding:
-    """Return what decides whether a row is a further return of a ticket, and what that would do."""
+    """Return a ticket's history of returns, and what a further return would do to its case."""
     returned = [each.was_due_at for each in ticket.returns]
     changed = [each.was_due_at for each in ticket.changes]
     earlier = [

@@ -29,7 +29,7 @@ class Restoration(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Progress(msgspec.Struct, frozen=True, kw_only=True):
-    """How the area of an incident was last divided, at the time `at`. Its end leaves this unchanged."""
+    """Which parts of an incident's area are affected and which restored, as last set at the time `at`."""
 
     at: datetime
     affected: tuple[str, ...]

@@ -37,7 +37,7 @@ _PROPOSED_AT = sa.select(incident_log.c.incident_id, incident_log.c.at).where(
 
 
 class Wait(NamedTuple):
-    """A step that somebody owes an incident. Once `due_at` has passed, the district head learns of it."""
+    """A step of an incident that somebody has yet to take. The district head is told once it is overdue."""
 
     incident: Incident
     kind: TodoKind

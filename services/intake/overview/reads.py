@@ -113,7 +113,7 @@ def count_by_group(
 
 
 def _select_counts(conditions: Iterable[Condition], *, now: datetime, tomorrow: datetime) -> Query:
-    """Count the cases that are alike, and add them up by each group: one pass, and few rows to fetch."""
+    """Select the counts of cases by state, community, grid and department, in one pass over the cases."""
     row = current.c
     keys = (row.state, row.community, row.grid, row.department)
     alike = (

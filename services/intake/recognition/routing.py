@@ -23,13 +23,16 @@ def list_named_codes(rules: DangerRules) -> set[str]:
 
 
 def was_rescue(traits: Traits, rule: str | None) -> bool:
-    """Return whether a category that is gone, and had these traits, was a rescuer for a rule's danger."""
+    """Return whether a former category with these traits was the rescuer for a rule's danger."""
     needed = load_default_purposes().get(rule or "")
     return traits.serves(*_ONLY_RESCUES, *(DANGERS if needed is None else (needed,)))
 
 
 class Routing:
-    """The district's `categories` on a day. They must include all that have a purpose or are in a rule."""
+    """Chooses the category for each danger rule, from the district's categories on one day.
+
+    `categories` must include all that have a purpose or are named in a rule.
+    """
 
     def __init__(self, categories: Iterable[Category], today: date) -> None:
         known = list(categories)
@@ -50,7 +53,7 @@ class Routing:
         return replace(rules, rules=tuple(routed), category=self.general_rescue)
 
     def route_saved_rules(self, rules: DangerRules, traits: Mapping[str, Traits]) -> DangerRules:
-        """Return saved rules with today's categories; `traits` are those of their codes at the saving."""
+        """Return saved rules with today's categories. `traits` are their categories' traits when saved."""
         purposes = load_default_purposes()
         other = rules.category and self._follow(rules.category, traits, Purpose.RESCUE)
         routed = (

@@ -11,7 +11,7 @@ _CASES_PER_MINUTE = 10_000
 
 
 class GroupingCheck:
-    """Looks less often the more cases there are, so that an old cell spends no more on it than a new one."""
+    """Decides when to regroup cases. The more there are, the less often it checks, to bound the cost."""
 
     def __init__(self, *, clock: Callable[[], float] = time.monotonic) -> None:
         self._clock = clock

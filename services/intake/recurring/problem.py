@@ -53,9 +53,9 @@ def split(
 
 def rejoin(origin: Problem, part: Problem, decision: ProblemDecision) -> tuple[Problem, Problem]:
     """Undo a split. The split-off part is kept without cases, so that its decisions stay on record."""
-    return _record_decision(origin, decision, {*origin.case_ids, *part.case_ids}), _record_decision(
-        part, decision, ()
-    )
+    joined = _record_decision(origin, decision, {*origin.case_ids, *part.case_ids})
+    emptied = _record_decision(part, decision, ())
+    return joined, emptied
 
 
 def _record_decision(problem: Problem, decision: ProblemDecision, case_ids: Collection[UUID]) -> Problem:

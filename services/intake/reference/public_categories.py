@@ -44,7 +44,10 @@ class PublicList(msgspec.Struct, frozen=True, kw_only=True):
     dropped: tuple[str, ...] = ()
 
     def includes(self, category: Category) -> bool:
-        """Return whether a category was chosen in this meaning; the built-in list has only our own."""
+        """Return whether a category is on the list in its present meaning.
+
+        The built-in list includes only standard categories, not a district's own with the same code.
+        """
         traits = category.traits
         is_chosen = traits.meaning == self.meanings.get(category.code)
         is_foreign = self.saved_at is None and traits.resembles != category.code
@@ -92,9 +95,9 @@ def load_public_params(connection: Connection) -> dict[str, list[str]]:
 
 
 def drop_from_list(earlier: Category, uow: UnitOfWork) -> None:
-    """Save a version without a category whose code gets another meaning.
+    """Save a version of the list without a category whose code gets another meaning.
 
-    The version records the change, and refuses the list of anybody who had opened it before.
+    Anybody who had opened the list before must then reload it in order to save.
     """
     latest = lock_latest_list(uow)
     if not latest.includes(earlier):

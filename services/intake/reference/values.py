@@ -104,7 +104,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
     earlier_names: tuple[str, ...] = ()
 
     def succeed(self, earlier: Category) -> Category:
-        """Return this definition with the names of the meanings that the code had before it."""
+        """Return this definition with the names that its code had in its earlier meanings."""
         names = (earlier.get_name(meaning) for meaning in range(1, self.traits.meaning))
         return msgspec.structs.replace(self, earlier_names=tuple(names))
 

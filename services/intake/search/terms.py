@@ -155,11 +155,8 @@ def may_be_case_number(word: str) -> bool:
 
 def has_same_index_entry(one: IndexedFields, other: IndexedFields) -> bool:
     """Return whether two versions of a case have the same index entry."""
-    return (one.text, one.address, *_list_field_tags(one)) == (
-        other.text,
-        other.address,
-        *_list_field_tags(other),
-    )
+    has_same_words = one.text == other.text and one.address == other.address
+    return has_same_words and list(_list_field_tags(one)) == list(_list_field_tags(other))
 
 
 def _list_field_tags(case: IndexedFields) -> Iterator[str]:
@@ -181,7 +178,7 @@ def _list_bigrams(text: str) -> Iterator[str]:
 
 
 def _list_digit_trigrams(text: str) -> Iterator[str]:
-    # Of two digits in a row there are a hundred, and every case number has a dozen of them.
+    # Pairs of digits select too little: there are only a hundred, and every case number has a dozen.
     return (part for digits in _DIGITS.findall(text) for part in _list_ngrams(digits, _TRIPLE))
 
 

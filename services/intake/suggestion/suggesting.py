@@ -47,7 +47,7 @@ class Suggester:
             return
         in_force = load_categories_in_force(connection, today)
         working = DepartmentStore.read(connection, "WHERE NOT removed", {})
-        # Words do not tell whose place it is.
+        # A local body is chosen by the place, which the text does not tell.
         self._departments = {each.code for each in working if each.remit is None}
         if (trained_at := repository.read_training_time(connection)) != self._trained_at:
             self.models, self._trained_at = repository.load(connection), trained_at

@@ -33,7 +33,7 @@ _NEXT = (
 
 
 def claim_recording(database: Database, context: Context, _query: ClaimRecording) -> RecordingOfCase | None:
-    """Return the next recording that is due, judging by its case as it is now whether it may be sent."""
+    """Claim the next recording that is due, dropping the jobs whose recordings may not be sent any more."""
     with database.writing(context) as uow:
         while job := uow.connection.execute(_NEXT, {"now": uow.now}).first():
             this = (j.case_id == job.case_id, j.media_id == job.media_id)

@@ -240,11 +240,8 @@ def _suggest_categories(suggester: Suggester, case: Case) -> tuple[Suggestion, .
     community. A report that mentions staff may be a complaint however it is worded, so the category
     for complaints is added as its last suggestion.
     """
-    named = (
-        case.classification.category
-        if suggester.get_meaning(case.classification.category) == case.traits.meaning
-        else None
-    )
+    is_current = suggester.get_meaning(case.classification.category) == case.traits.meaning
+    named = case.classification.category if is_current else None
     code = named if named and case.traits.procedure is Procedure.COMPLAINT else suggester.staff_complaint
     guessed = () if case.is_complaint else suggester.suggest_categories(_join_words(case), named=named)
     may_accuse = case.is_complaint or case.may_accuse_unread

@@ -10,8 +10,7 @@ from services.notify.texts.matters import MatterTemplate
 def build_continuing_messages(event: WorkOrderRecalled, people: People) -> list[NewMessage]:
     """Return the lead's messages about an order that continues under an incident's order.
 
-    A person gets one message of a kind for each cause. Their cause is the incident, so that orders which join
-    later, or in another process, add none.
+    The messages have the incident as their cause, so each officer gets only one, however many orders join.
     """
     if not (incident_id := event.continues_under):
         return []

@@ -20,7 +20,7 @@ _ALARMS = DANGERS | {Template.STILL_UNHEARD}
 
 
 def list_units_to_call(event: NotifiedEvent) -> list[str]:
-    """Return the codes of the units whose staff an event tells of a danger or of an urgent order."""
+    """Return the codes of the units that an event alerts to a danger or an urgent order."""
     rules = (rule for rule in list_rules(event) if _is_urgent(rule, event))
     told = {relation for rule in rules for relation in list_relations(rule.to, event)}
     units = {_get_unit(relation, event) for relation in told.difference(list_accused_relations(event))}

@@ -78,7 +78,7 @@ def notify_of_incident(event: IncidentChanged, uow: UnitOfWork) -> None:
 
 
 def notify_of_help_request(event: HelpRequested, uow: UnitOfWork) -> None:
-    """Wake the dispatchers for a home that needs help. Registry has its grid worker told."""
+    """Alert the dispatchers to a home that needs help. Its grid worker is alerted through registry."""
     if event.calls_dispatchers:
         people = uow.store(Addressees).get(Relation(Role.DISPATCHER)) or ()
         _notify(sorted(people), MatterTemplate.HELP_REQUESTED, event.case_id, event.at, uow)

@@ -18,13 +18,13 @@ WHERE person = ANY(:excluded) AND at <= :at AND case_id = :case_id AND starts_wi
 """)
 
 
-class Exclusions(Journal[CasePartiesInformed]):
-    """The events that exclude somebody from a mediation."""
+class MessageDeletions(Journal[CasePartiesInformed]):
+    """Deletes the messages about a mediation of those who are excluded from it."""
 
     flush_order: ClassVar[int] = 30
 
     def write_many(self, rows: list[CasePartiesInformed]) -> None:
-        """Delete these people's messages, even unsaved ones; a deleted message is not sent."""
+        """Run the deletions. They come after new messages are saved, so that those are not sent either."""
         params = [{"case_id": each.case_id, "excluded": list(each.excluded), "at": each.at} for each in rows]
         self.connection.execute(_TAKE_BACK, params)
 
@@ -32,7 +32,7 @@ class Exclusions(Journal[CasePartiesInformed]):
 def notify_parties(event: CasePartiesInformed, uow: UnitOfWork) -> None:
     """Notify the parties. The messages name neither the case nor its place."""
     if event.excluded:
-        uow.store(Exclusions).append(event)
+        uow.store(MessageDeletions).append(event)
     if event.news is not None:
         template = MatterTemplate(f"mediation.{event.news}")
         save_messages(

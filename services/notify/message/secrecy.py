@@ -21,7 +21,7 @@ def build_confidential_since(message: sa.FromClause) -> Expression:
     A case counts as confidential unless it is known not to be, and as very old if its time is unknown.
 
     A person whose confidential report was merged becomes a supporter of the main case. Notify does not record
-    which main case that is, so the merged report is taken to be behind every case that the person supports.
+    which main case that is, so it assumes that the report is behind every case that the person supports.
     """
     merged = messages.alias("merged")
     is_supporter = sa.exists().where(

@@ -71,7 +71,7 @@ def count_threads(
 
 
 class ReadThreads(Journal[UUID]):
-    """The messages up to which this unit of work marks their threads as read."""
+    """Marks threads as read, each up to the message whose id is appended."""
 
     flush_order: ClassVar[int] = 25
 

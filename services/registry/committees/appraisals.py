@@ -47,7 +47,7 @@ def _settle_post(
         for each in committee.appraisals
         if holder.person_id in each.members and to_local_day(each.held_at) >= term.first_day
     ]
-    has_failed_twice = any(map(all, pairwise(failures)))
+    has_failed_twice = any(first and second for first, second in pairwise(failures))
     recorded = next((each for each in holder.endings if each.is_by_appraisal), None)
     if has_failed_twice and holder.ended_on is None and recorded is None:
         ending = Ending(at=uow.now, by=by, reason=_FAILED, is_by_appraisal=True)

@@ -52,8 +52,8 @@ def _oversees(principal: Principal, committee: Committee) -> bool:
 def leads_handover(principal: Principal, committee: Committee, term: Term, *, today: date) -> bool:
     """Return whether the caller records a handover as a member of the election committee (article 25).
 
-    Its members may do so from the result until 30 days after the winners took office. Whoever has to hand
-    over cannot confirm that they did.
+    Its members may do so from the result until 30 days after the winners took office. A member of the
+    outgoing committee may not, since they would confirm their own handover.
     """
     is_coming = term == committee.coming
     outgoing = {each.person_id for _, each in committee.iter_posts()} if is_coming else term.outgoing

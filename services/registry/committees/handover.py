@@ -33,7 +33,10 @@ _UNATTENDED_AFTER = timedelta(days=2)
 
 
 def follow_result(event: ElectionResultChanged, uow: UnitOfWork) -> None:
-    """Begin the handover with an election's result, or drop it if the result falls. Its entries stay."""
+    """Begin the handover once an election has a result, or cancel it if the result is withdrawn.
+
+    What has been recorded of the handover is kept.
+    """
     committee = uow.store(Committees).lock_by_community(event.community)
     known = committee.find_term(event.election_id)
     if known in committee.terms or (known is None and event.result_on is None):

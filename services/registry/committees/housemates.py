@@ -48,7 +48,7 @@ _CLOSE = frozenset(
 
 
 def find_housemates(database: Database, context: Context, query: FindHousemates) -> tuple[Housemates, ...]:
-    """Return each pair of living housemates from the side of every person asked about. Raises: Forbidden."""
+    """Return the living housemates of each person asked about, as pairs. Raises: Forbidden."""
     with database.writing(context) as uow:
         connection, community = uow.connection, query.community
         require_organiser(uow.principal, community, list_open_committees(connection, community))

@@ -29,11 +29,9 @@ def _find_handovers(connection: Connection, principal: Principal, _now: datetime
     for committee in own:
         for term in committee.sitting:
             handover = incumbents.build_handover_view(committee, term, principal)
-            if (
-                handover
-                and handover.may_record
-                and (left := sum(not each.received for each in handover.items))
-            ):
+            if handover is None or not handover.may_record:
+                continue
+            if left := sum(not each.received for each in handover.items):
                 yield build_todo(
                     TodoKind.COMMITTEE_HANDOVER,
                     term.election_id,

@@ -26,7 +26,7 @@ _NOBODY = UUID(int=0)
 
 
 def copy_duty_phones(database: Database, context: Context, query: CopyDutyPhones) -> None:
-    """Keep those of the duty numbers that can get text messages. Raises: Forbidden."""
+    """Store the duty numbers that are mobile numbers, and so can get text messages. Raises: Forbidden."""
     if not context.require_principal().has(SYSTEM):
         raise Forbidden
     phones = {unit: mobile for unit, typed in query.phones.items() if (mobile := parse_mobile(typed))}
@@ -54,10 +54,9 @@ def text_duty_number(event: DutyCalled, uow: UnitOfWork) -> None:
 
 
 def _compose(event: DutyCalled, phone: str, config: ChannelConfig) -> list[ComposedMessage]:
-    """Return the messages for a call, which say nothing of the case but its number.
+    """Return the messages to a duty number. They give only the case's number.
 
-    If only the template is missing, the message is queued all the same. It then fails with that reason, which
-    the operator is shown.
+    If the template is not approved, the message is queued anyway, so that the operator sees why it fails.
     """
     notice = Notice(
         notice_id=event.call_id,

@@ -42,10 +42,10 @@ def parse_mobile(typed: str) -> str | None:
 
 
 def plan_text(mobile: DutyMobile, call: DutyCalled, *, now: datetime) -> DutyMobile | None:
-    """Return the number with one more text message; None if another one covers this call.
+    """Return the duty number with one more text message planned; None if a planned one covers this call.
 
-    In a flood, one message waits for its turn and stands for every call until then, so that the last danger
-    of a flood still rings the phone.
+    If many calls come at once, one delayed message stands for all that arrive before it is sent. So the phone
+    still rings after the last of them.
     """
     recent = [each for each in mobile.texts if each.send_at > now - _PERIOD]
     is_repeat = any(each.number == call.number and abs(each.at - call.at) < _SAME_STEP for each in recent)

@@ -32,7 +32,7 @@ class DutyMobiles(TableStore[str, DutyMobile], table=mobiles, lock="UPDATE"):
 
 
 def replace_mobiles(connection: Connection, phones: Mapping[str, str]) -> None:
-    """Make the table hold these numbers, writing only what differs. A new number has had no texts."""
+    """Replace the stored numbers, writing only what differs. A changed number loses its list of texts."""
     stored = {row.unit: row.phone for row in connection.execute(_ALL)}
     for unit in sorted({*stored, *phones}):
         if stored.get(unit) != phones.get(unit):

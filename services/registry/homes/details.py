@@ -51,7 +51,10 @@ _RUNNING = Commitments.select().where(_row.ended_at.is_(None), ~_row.confidentia
 
 
 def get_details(database: Database, principal: Principal, query: GetHomeDetails) -> HomeDetails:
-    """Return a household or a building, and log a carer's look. Raises: Forbidden, Invalid, NotFound."""
+    """Return a household or a building, and log the access if the caller is a carer.
+
+    Raises: Forbidden, Invalid, NotFound.
+    """
     with database.reading() as connection:
         subject = load_subject(connection, principal, place=query.place, person_id=query.person_id)
         scope, is_building = build_scope(connection, principal, subject), subject.building is not None

@@ -37,7 +37,7 @@ _FORMER_HOMES = sa.text(
 
 
 def list_history(database: Database, principal: Principal, query: ListHomeHistory) -> HomeHistory:
-    """Return registry's part of a history, and log the look. Raises: Forbidden, Invalid, NotFound."""
+    """Return registry's part of a history, and log the access. Raises: Forbidden, Invalid, NotFound."""
     require_carer(principal)
     with database.reading() as connection:
         subject = load_subject(connection, principal, place=query.place, person_id=query.person_id)
@@ -47,7 +47,8 @@ def list_history(database: Database, principal: Principal, query: ListHomeHistor
         entries, residents = _list_entries(connection, scope), _list_residents(connection, scope)
         names = {each.code: Name(zh=each.name_zh, en=each.name_en) for each in subject.households}
         is_household = query.person_id is None and subject.building is None
-        if dead := find_dead_members(subject.stays) if is_household else set():
+        dead = find_dead_members(subject.stays) if is_household else set()
+        if dead:
             of_dead = replace(scope, persons=dict.fromkeys(dead), arrivals={}, households={})
             entries += [each for each in _list_entries(connection, of_dead) if each.is_open]
             residents += tuple(replace(each, open_only=True) for each in _list_residents(connection, of_dead))

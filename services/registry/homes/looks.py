@@ -31,7 +31,7 @@ WHERE person_id = ANY(:persons) AND CAST(person_id AS text) <> :by AND NOT EXIST
 def log_look(
     database: Database, principal: Principal, persons: Collection[UUID], *, is_building: bool
 ) -> None:
-    """Log one look at each person, unless the caller has opened such a page of theirs today.
+    """Log the caller's access to each person's data, once a day for each kind of page.
 
     A building's page shows no names. It is logged for all residents, or the log would show who needs care.
     """
@@ -46,7 +46,7 @@ def log_look(
 
 
 def list_looks(connection: Connection, persons: Collection[UUID]) -> tuple[RevealView, ...]:
-    """Return the latest looks at these persons, one for each reader, day and reason.
+    """Return the latest accesses to these persons' data, one for each reader, day and reason.
 
     Only the product's own reasons are listed. Any other was typed or names a case, and may give away a
     private matter.

@@ -65,10 +65,10 @@ class Stay(NamedTuple):
 
 
 class Subject(msgspec.Struct, frozen=True, kw_only=True):
-    """A household, a building, or a person who has died or left, for whom `path` is empty.
+    """What a page is about: a household, a building, or a person who has died or left.
 
-    `path` leads from the community down. `parts` are the household, or the building's doorways and
-    households. `persons` has the household of everybody who lives there.
+    `path` leads from the community down; it is empty for such a person. `parts` are the household, or the
+    building's doorways and households. `persons` maps everybody who lives there to their household.
     """
 
     community: str

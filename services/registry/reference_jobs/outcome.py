@@ -90,5 +90,8 @@ def _count_by_kind(changes: Sequence[ReferenceChange]) -> tuple[ChangeTotal, ...
         is_added = "name_zh" in fields and fields["name_zh"].before is None
         is_closed = any(name in fields and fields[name].after for name in ("valid_to", "removed"))
         of_kind = counts.setdefault(change.kind, {"added": 0, "changed": 0, "closed": 0})
-        of_kind["added" if is_added else "closed" if is_closed else "changed"] += 1
+        if is_added:
+            of_kind["added"] += 1
+        else:
+            of_kind["closed" if is_closed else "changed"] += 1
     return tuple(ChangeTotal(kind=kind, **each) for kind, each in counts.items())

@@ -19,7 +19,7 @@ _DOORS = sa.text("SELECT code FROM place WHERE parent = :doorway")
 
 
 def correct_number(details: UpdateDetails, uow: UnitOfWork) -> Replaced:
-    """Rename a home after its right number. Raises: UnknownHousehold, Conflict."""
+    """Give a home its correct door number, and rename it accordingly. Raises: UnknownHousehold, Conflict."""
     home, doorway = _lock_home(details.household, uow)
     before, door = _read_number(home, doorway), details.door
     if before == door:

@@ -175,7 +175,7 @@ def _validate_and_link(submitted: UpdateDetails, uow: UnitOfWork) -> UpdateDetai
 
 
 def _link_members(details: UpdateDetails, uow: UnitOfWork) -> UpdateDetails:
-    """Name those who move, so that nobody who moves in before the confirmation is taken along."""
+    """Record who moves, so that nobody who arrives before the confirmation is moved with them."""
     here = list_household_members(uow.connection, details.household)
     if details.members:
         members = {each.person_id for each in here} & set(details.members)

@@ -58,7 +58,7 @@ WHERE person_id = ANY(:ids) AND o.valid_to IS NULL AND u.valid_to IS NULL AND di
 
 
 def ask_about_changes(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
-    """Ask what deaths and departures leave open, and withdraw the questions that no longer arise."""
+    """Ask the clerks for a new head or heir after deaths and moves; withdraw questions that are answered."""
     ids = [each.person_id for each in changes]
     homes = [home.household for each in changes for home in (each.before, each.after) if home]
     nearby = uow.store(RegisterUpdates).lock_where(
@@ -93,7 +93,9 @@ def ask_again(undone: UpdateDetails, replaced: Replaced, uow: UnitOfWork) -> Non
     """Ask once more if an undone update leaves a household without a head, or a flat to the deceased."""
     if undone.kind is Kind.NEW_HEAD and Relation.HEAD not in replaced.relations.values():
         _ask(_build_head_question(undone.household, uow), uow)
-    for each in replaced.transfer.ended if replaced.transfer else ():
+    if replaced.transfer is None:
+        return
+    for each in replaced.transfer.ended:
         person = None if each.person_id is None else uow.store(PersonStore).get(each.person_id)
         if person is not None and person.died_on is not None:
             day = max(person.died_on, each.valid_from)

@@ -49,7 +49,7 @@ def close_reports(person_id: UUID, uow: UnitOfWork) -> None:
 def close_if_recorded(
     update: RegisterUpdate, person_id: UUID | None, uow: UnitOfWork
 ) -> RegisterUpdate | None:
-    """Return a waiting report of a death as closed, and announce that; None if the death is not on record.
+    """Close a waiting report of a death that is on record already, and return it; otherwise None.
 
     Without `person_id`, the report is about whoever of the household has its name.
     """
@@ -72,7 +72,7 @@ def close_if_recorded(
 
 
 def _reopen_reports(person_id: UUID, uow: UnitOfWork) -> None:
-    """Put the closed reports before the clerk again, because they may be true although the first was not."""
+    """Reopen the closed reports of a death that was undone, since they may be true all the same."""
     store = uow.store(RegisterUpdates)
     for update in map(store.get, uow.connection.scalars(_MERGED, {"id": person_id}).all()):
         if update is not None:

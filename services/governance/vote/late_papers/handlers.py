@@ -52,7 +52,10 @@ def decide_late_papers(command: DecideLatePapers, uow: UnitOfWork) -> LatePapers
 
 
 def _refuse_dead(batch: Batch, uow: UnitOfWork) -> None:
-    """Refuse envelopes of the dead, since nothing shows when they were cast. Raises: Conflict."""
+    """Refuse the envelopes of electors who have died, since nothing shows when they voted.
+
+    Raises: Conflict.
+    """
     entries = uow.store(Electorate)
     refuse_dead_entries((entries.get((batch.vote_id, each)) for each in batch.entitlement_ids), uow)
 

@@ -157,7 +157,7 @@ def is_taken_by(account: UUID | None) -> Condition:
 
 
 def select_joined_in_secret(visibility: Visibility) -> Query:
-    """Select the main cases into which reports were merged that are kept from the caller's session."""
+    """Select the ids of the cases into which reports that this session may not open were merged."""
     return (
         sa.select(supporters.c.case_id)
         .join(cases, c.case_id == supporters.c.from_case)

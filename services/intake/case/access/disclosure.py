@@ -149,7 +149,7 @@ def find_merged_disclosure(principal: Principal, merged: Case, main: Case) -> Di
     if merged.confidential or main.confidential or is_apart or merged.may_accuse_unread:
         return None
     found = find_department_disclosure(principal, main)
-    return found and found._replace(held_words=merged.privacy.held is None)
+    return None if found is None else found._replace(held_words=merged.privacy.held is None)
 
 
 def add_merged_files(principal: Principal, main: Case, merged: Iterable[Case]) -> Case:
@@ -243,7 +243,7 @@ def _hide_held_text(case: Case) -> Case:
     if (held := case.privacy.held) is None:
         return case
     return case.with_changes(
-        answer=case.report.answer and (HELD_BACK if held.answer else case.report.answer),
+        answer=HELD_BACK if held.answer and case.report.answer else case.report.answer,
         additions=tuple(
             msgspec.structs.replace(each, text=HELD_BACK)
             if each.at >= held.since and each.role != By.DISPATCHER

@@ -85,7 +85,7 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def add_reason(said: AddText, uow: UnitOfWork) -> CaseReceipt:
-    """Add text in the role that has just given the answer, which may not be one that took the report."""
+    """Add the reason for an answer as text, in the role that has just given that answer."""
     case, found = load_for_command(uow, said.case_id), _recognise_danger(said.text, uow)
     actor = Actor(uow.store(Timeline).timeline_of(case)[-1].role, uow.now, uow.principal.account)
     return _save_text(

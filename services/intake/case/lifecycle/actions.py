@@ -49,9 +49,9 @@ def _list_allowed(
         except Refusal:
             continue
         facts = GuardInput(actor, case, related=related)
-        refusals = (
-            CASE.refusals(case.state, step, facts) if CASE.is_offered(case.state, step, facts) else None
-        )
+        if not CASE.is_offered(case.state, step, facts):
+            continue
+        refusals = CASE.refusals(case.state, step, facts)
         needs = [_find_missing_input(each) for each in refusals or ()]
         if refusals is not None and all(needs):
             actions.append(CaseAction(step=step, needs=tuple(dict.fromkeys(filter(None, needs)))))

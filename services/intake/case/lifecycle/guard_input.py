@@ -110,7 +110,7 @@ class SiteVisit(NamedTuple):
 
 
 class Resumption(NamedTuple):
-    """Why a finished case goes on although nobody in the district has asked for that."""
+    """Why a finished case is reopened automatically."""
 
     is_returned_by_city: bool = False
 

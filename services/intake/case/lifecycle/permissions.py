@@ -33,9 +33,8 @@ def list_roles(case: Case, step: Step, account: UUID | None = None) -> frozenset
     """Return the table's roles for a step, without those that this case excludes for the account."""
     roles, restriction = roles_of(step, case.state), case.restriction_for(account)
     if step in four_eyes.CHECKS | four_eyes.VISITS:
-        return roles - VERIFIERS.difference(
-            list_verifiers(case) if step in four_eyes.CHECKS else list_callers(case)
-        )
+        allowed = list_verifiers(case) if step in four_eyes.CHECKS else list_callers(case)
+        return roles - VERIFIERS.difference(allowed)
     readers = () if restriction.confidential else restriction.rules.reads
     # Nobody overwrites an address that they cannot read.
     if step is Step.CORRECT_PLACE and By.GRID_WORKER.value not in readers:
@@ -43,9 +42,9 @@ def list_roles(case: Case, step: Step, account: UUID | None = None) -> frozenset
     if step not in REPORTERS_STEPS:
         return roles
     # The hotline and clerks act for a caller only if their role took the report and may read it.
-    return roles - (
-        _TAKE_CALLS - {case.report.reported_by} if case.report.reported_by.value in readers else _TAKE_CALLS
-    )
+    taker = case.report.reported_by
+    excluded = _TAKE_CALLS - {taker} if taker.value in readers else _TAKE_CALLS
+    return roles - excluded
 
 
 def find_role(case: Case, principal: Principal, step: Step, related: Related = UNRELATED) -> By:
@@ -55,9 +54,8 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
     """
     roles = list_roles(case, step, principal.account)
     if (list_held := _HELD_ROLES.get(step)) is not None:
-        if (
-            by := next((each for each in list_held(case, principal, related) if each in roles), None)
-        ) is None:
+        by = next((each for each in list_held(case, principal, related) if each in roles), None)
+        if by is None:
             raise Forbidden
         return by
     if step is Step.CORRECT_PLACE and not _may_narrow_as_lead(case, principal):
@@ -71,9 +69,8 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
         raise JoinedByReport
     # A committee rates the work that its meeting has ordered.
     is_own = case.is_reported_by(principal.account) and case.report.reported_by is not By.GOVERNANCE
-    if step in four_eyes.APPROVALS and (
-        (is_own and principal.has(*STAFF)) or principal.account in case.workers
-    ):
+    is_interested = (is_own and principal.has(*STAFF)) or principal.account in case.workers
+    if step in four_eyes.APPROVALS and is_interested:
         raise OwnMatter
     if step in four_eyes.CHECKS | four_eyes.APPROVALS and four_eyes.is_work_of_own_street(case, principal):
         raise OwnMatter

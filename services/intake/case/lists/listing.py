@@ -53,7 +53,7 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def shape(self) -> Listing:
-        """The list without its search words. It has the same SQL, which then needs the `params`."""
+        """The listing with placeholders for its search words, so that its SQL can be cached."""
         sought = self.filters.sought
         return replace(self, filters=replace(self.filters, sought=sought and sought.shape))
 
@@ -63,6 +63,6 @@ class Listing(msgspec.Struct, frozen=True, kw_only=True):
         return self.filters.sought.params if self.filters.sought else {}
 
     def bind(self, name: str) -> Expression:
-        """Return one of the `params`. No condition may take the search words in any other way."""
+        """Return one of the `params` as a bind parameter. Search words must reach the SQL only this way."""
         value = self.params[name]
         return sa.bindparam(name, value, type_=sa.Text if isinstance(value, str) else words.c["keys"].type)

@@ -43,17 +43,15 @@ def has_reporter_died(case: Case) -> bool:
 
 
 def get_reporter_to_contact(case: Case) -> UUID:
-    """Return the reporter's account. Whoever has only left can still be rung. Raises: ReporterUnknown."""
-    if case.report.reporter_id is None or find_cause(case, case.report.reporter_id) in {
-        AbsenceCause.DECEASED,
-        AbsenceCause.DELETED,
-    }:
+    """Return the reporter's account, unless they have died or were deleted. Raises: ReporterUnknown."""
+    reporter = case.report.reporter_id
+    if reporter is None or find_cause(case, reporter) in {AbsenceCause.DECEASED, AbsenceCause.DELETED}:
         raise ReporterUnknown
-    return case.report.reporter_id
+    return reporter
 
 
 def is_secret(case: Case) -> bool:
-    """Return whether local staff must not learn who is behind a case, as a death's date would tell them."""
+    """Return whether local staff must not learn who reported a case, even from news of a death or move."""
     is_local = Role.CLERK in AUDIENCES[case.lasting_audience].reads
     return case.confidential or case.may_accuse_unread or not is_local
 

@@ -98,12 +98,12 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def is_place_unconfirmed(self) -> bool:
-        """Whether it lies at a place that nobody has stated, as a danger does that could not wait."""
+        """Whether the case was moved to a mentioned place that nobody has confirmed, as dangers are."""
         return self.place.mention is not None and self.place.mention.code == self.place.grid
 
     @property
     def lacks_directions(self) -> bool:
-        """Whether it is a danger of which a rescuer would get neither the place nor the words."""
+        """Whether it is a danger that has no place, and whose text a rescuer may not read."""
         has_place = self.is_placed or self.place.address or self.place.point or self.place.mention
         is_withheld = self.is_complaint or (self.confidential and self.redaction is None)
         return self.danger.is_active and is_withheld and not has_place
@@ -153,7 +153,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def has_papers(self) -> bool:
-        """Whether the report's files are an applicant's papers. That outlasts a change of category."""
+        """Whether the report's files are an applicant's papers, even if the category has changed since."""
         return self.proceeding is not None and self.proceeding.application is not None
 
     @property
@@ -192,7 +192,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def traits(self) -> Traits:
-        """What its category was when the case got it. Redefining that code changes nothing here."""
+        """The traits that its category had when the case was classified."""
         return self.classification.stated_traits or _UNCLASSIFIED
 
     @property
@@ -207,7 +207,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def may_be_written(self) -> bool:
-        """Whether a written answer may do. After a danger or an incident, somebody always has to look."""
+        """Whether a written answer is allowed. A danger or an incident always needs a check on site."""
         if self.danger.is_active or self.is_incident or self.traits.serves(*DANGERS, Purpose.WATCH_ALARM):
             return False
         return PROCEDURES[self.procedure].may_be_written or (
@@ -321,7 +321,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def recused(self) -> tuple[str, ...]:
-        """The departments whose answer the case reviews, in any category. None is kept from a rescue."""
+        """The departments that may not handle the case, because it reviews their answer; none in a rescue."""
         petition = self.proceeding and self.proceeding.petition
         if not petition:
             return ()
@@ -404,17 +404,10 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     def receipt_with_danger(self) -> CaseReceipt:
         """Return the receipt, with what the reporter is told of the case's active danger, if it has one."""
-        receipt = self.receipt()
-        return (
-            msgspec.structs.replace(
-                receipt,
-                danger=True,
-                certain=self.certain,
-                danger_kinds=self.current_alarm.purposes or msgspec.UNSET,
-            )
-            if self.danger.is_active
-            else receipt
-        )
+        if not self.danger.is_active:
+            return self.receipt()
+        kinds = self.current_alarm.purposes or msgspec.UNSET
+        return msgspec.structs.replace(self.receipt(), danger=True, certain=self.certain, danger_kinds=kinds)
 
 
 def add_documents(case: Case, evidence: Iterable[Evidence], stage: Stage) -> tuple[Document, ...]:

@@ -34,10 +34,10 @@ def is_category_of(case: Case, category: Category | None) -> bool:
 
 
 def keep_traits(case: Case, category: Category) -> Category:
-    """Return a category with the case's own traits, for a step that names its code only to route it.
+    """Return the category with the traits that the case should have when it is routed again.
 
-    The case takes today's traits if fewer may read it then, or if the code has a new meaning that lets no
-    more people read it.
+    The case normally keeps its own traits. It takes today's if they allow fewer readers, or if the code has a
+    new meaning that allows no more readers.
     """
     old, new = case.traits, category.traits
     if category.code != case.classification.category or _is_narrower(new, old):

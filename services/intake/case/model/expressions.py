@@ -15,12 +15,12 @@ c = cases.c
 
 
 def has_flag(flag: Flag, traits: Expression = c.stated_traits) -> Condition:
-    """Return the same as `Case.traits.has`; it is never NULL. `traits` is that column of an alias."""
+    """Return the SQL for `Traits.has`; it is never NULL. Pass `traits` if the table has an alias."""
     return has_key(json_at(traits, "flags"), inline(flag)).is_(True)
 
 
 def serves(*purposes: Purpose, traits: Expression = c.stated_traits) -> Condition:
-    """Return the same as `Case.traits.serves`; it is never NULL."""
+    """Return the SQL for `Traits.serves`; it is never NULL."""
     return sa.or_(*(has_key(json_at(traits, "purposes"), inline(each)).is_(True) for each in purposes))
 
 

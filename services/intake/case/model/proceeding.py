@@ -60,10 +60,8 @@ def clear_outdated(before: Case, after: Case) -> Case:
     record = after.proceeding
     if record is None or record is not before.proceeding:
         return after
-    has_changed_hands = after.work.returned or (before.procedure, before.work.lead) != (
-        after.procedure,
-        after.work.lead,
-    )
+    is_reassigned = before.procedure != after.procedure or before.work.lead != after.work.lead
+    has_changed_hands = after.work.returned or is_reassigned
     if has_changed_hands or after.work.cycle != before.work.cycle:
         return after.with_changes(proceeding=replace(record, waits_until=None, conclusion=None))
     if before.waits_until is not None and after.state is not before.state:

@@ -37,8 +37,9 @@ class Stage(StrEnum):
 class Document(Evidence, frozen=True, kw_only=True, omit_defaults=True):
     """A piece of evidence, with the stage and cycle in which it was added.
 
-    A recording's `transcript` is a machine's. It is kept here, so that it has the recording's readers and
-    goes with it. A recording is `unheard` if it came after the latest text that staff added to the report.
+    `transcript` is the machine transcript of a recording. It is stored here so that it has the same readers
+    as the recording, and is erased with it. A recording is `unheard` if it came after the latest text that
+    staff added to the report.
     """
 
     stage: Stage
@@ -77,9 +78,9 @@ class PassedOrder(msgspec.Struct, frozen=True):
 class Interests(msgspec.Struct, frozen=True, kw_only=True):
     """Who has an interest in a case.
 
-    These are the accounts that did the work in any cycle, the staff roles of these accounts, and the staff
-    roles of the reporter. `vacant_roles` are those that nobody holds at its place, as of its last result.
-    The clerk is among them if a street office leads it.
+    `workers` are the accounts that did the work in any cycle, and `worker_roles` their staff roles.
+    `reporter_roles` are the reporter's staff roles. `vacant_roles` are those that nobody held at the case's
+    place when it was last answered; they include the clerk if a street office leads.
     """
 
     workers: tuple[UUID, ...] = ()

@@ -126,19 +126,19 @@ def _read_page_with_related(
 ) -> CasePage:
     """Return a page of a search in which related cases follow the exact matches."""
     meaning = read_meaning(connection, listing)
-    listed = 0 if cursor is None else cursor.related or 0
-    ids = [] if listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
+    already_listed = 0 if cursor is None else cursor.related or 0
+    ids = [] if already_listed else list_reads.read_page(connection, listing, behind=cursor, limit=limit + 1)
     ranks: dict[UUID, int] = {}
     if room := limit + 1 - len(ids):
         related = find_related_cases(connection, listing, meaning, build_scope(listing))
         ranks = {case_id: rank for rank, case_id in enumerate(related, 1)}
-        ids += related[listed : listed + room]
+        ids += related[already_listed : already_listed + room]
     cases, waits = reads.find_cases_and_waits(connection, ids)
     summaries = []
-    for case in map(cases.__getitem__, ids):
-        readable = hide_unreadable(
-            case, find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
-        ).report.text
+    for case_id in ids:
+        case = cases[case_id]
+        disclosure = find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
+        readable = hide_unreadable(case, disclosure).report.text
         summary = _summarise(case, waits.get(case.case_id), principal)
         summaries.append(add_matches(summary, meaning, readable, related=case.case_id in ranks))
     items, next_cursor = CURSORS.page(
@@ -185,7 +185,7 @@ def count_open_by_state(database: Database) -> list[tuple[str, str, int]]:
 
 
 def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.UnsetType:
-    """Return whom a case is for, if it is an application that the caller has made."""
+    """Return the applicant of an application that the caller has made; UNSET for any other case."""
     is_own = case.is_reported_by(principal.account) and get_application(case) is not None
     return case.report.reporter_id if is_own and case.report.reporter_id else msgspec.UNSET
 

@@ -121,9 +121,9 @@ def _compute_due_at(case: Case, *, latest: datetime) -> datetime | None:
 
     Returns None if the danger is already confirmed, or if the report exceeded a guest's daily limit.
     """
-    return (
-        None if is_confirmed(case) or case.danger.beyond_limit else min(latest, case.danger.due_at or latest)
-    )
+    if is_confirmed(case) or case.danger.beyond_limit:
+        return None
+    return min(latest, case.danger.due_at or latest)
 
 
 def apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:

@@ -19,11 +19,9 @@ def hold_for_dispatcher(case: Case, exceeded: Allowance | None, *, now: datetime
     flood of guest reports cannot reach a department without a dispatcher. Raises: GuestLimit.
     """
     if exceeded is None:
-        return (
-            case.with_danger(due_at=case.danger.due_at or now + ANSWER_WITHIN)
-            if case.danger.is_active
-            else case
-        )
+        if not case.danger.is_active:
+            return case
+        return case.with_danger(due_at=case.danger.due_at or now + ANSWER_WITHIN)
     if not case.danger.is_active:
         raise GuestLimit
     alarm = replace(case.current_alarm, in_flood=exceeded is Allowance.FLOODED)

@@ -51,7 +51,7 @@ def has_more_to_pass_on(case: Case, before: Case) -> bool:
 
 
 def is_made_from(case: Case, source: Case) -> bool:
-    """Return whether a case was created later than another case to which a split links it."""
+    """Return whether a case was split off from `source`, rather than the other way round."""
     return case.split_with[:1] == (source.case_id,) and _get_serial(case) > _get_serial(source)
 
 

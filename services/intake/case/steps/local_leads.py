@@ -30,7 +30,7 @@ def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> 
     """
     # A reorganisation can leave two bodies with the same place.
     ranked = sorted(
-        (each for each in category.local_leads if _is_given(each, category)),
+        (each for each in category.local_leads if _is_responsible_for(each, category)),
         key=lambda each: (
             each.remit.kind is RemitKind.STREET,
             category.code not in each.remit.categories,
@@ -59,7 +59,7 @@ def may_lead(local: LocalLead, case: Case, category: Category) -> bool:
     """
     return (
         _may_show(local, case)
-        and (local.remit.kind is RemitKind.STREET or _is_given(local, category))
+        and (local.remit.kind is RemitKind.STREET or _is_responsible_for(local, category))
         and local.remit.kind.may_lead(category.traits, category.urgency)
     )
 
@@ -98,7 +98,7 @@ def finds_fault(text: str) -> bool:
     return bool(_BLAME.search(text))
 
 
-def _is_given(local: LocalLead, category: Category) -> bool:
+def _is_responsible_for(local: LocalLead, category: Category) -> bool:
     """Return whether a body's remit names a category, or the category is led by street offices."""
     if category.code in local.remit.categories:
         return True

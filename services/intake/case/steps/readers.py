@@ -35,11 +35,13 @@ def update_readers(
     restriction = case.restriction
     if case is not step.case:
         events = tuple(replace(each, restriction=restriction) for each in events)
-    telling = CaseEvent if case.work.lead is None else _RESTRICTING
-    is_told = any(isinstance(each, telling) and each.restriction == restriction for each in events)
+    announcing_events = CaseEvent if case.work.lead is None else _RESTRICTING
+    is_announced = any(
+        isinstance(each, announcing_events) and each.restriction == restriction for each in events
+    )
     if case.may_accuse_unread and not (before.may_accuse_unread or case.confidential):
         cause = ReadersChange.WORDS_HELD
-    elif restriction != before.restriction and not is_told:
+    elif restriction != before.restriction and not is_announced:
         cause = ReadersChange.AUDIENCE
     else:
         return step._replace(case=case, events=events)

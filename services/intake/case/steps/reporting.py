@@ -118,7 +118,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     if not context.form_of_staff:
         case = screening.screen_report(_add_files(case, evidence), context.grid.staff if context.grid else ())
     detail = _describe_report(command, case, principal)
-    # A program is nobody to protect, and may follow what it has reported.
+    # A program needs no anonymity, and may follow what it has reported.
     account = None if command.anonymous and not principal.is_program else require_account_id(principal)
     outcome = record_report(case, row, account=account, evidence=evidence, detail=detail, now=now)
     may_join = not command.allowance or command.may_join is True

@@ -117,7 +117,7 @@ def resume_triage(case: Case, command: ResumeTriage, principal: Principal, *, no
 
 
 def resume_unanswered(case: Case, wait: Wait, *, followed: bool = False, now: datetime) -> Outcome | None:
-    """不再等待答复: return a case to the dispatcher without an answer; None if it waits on or lapses."""
+    """不再等待答复: return a case to the dispatcher without an answer; None if it keeps waiting or lapses."""
     related = Related(has_followers=followed)
     row = find_timer_row(case, Step.RESUME_TRIAGE, now, request=Deadline(wait.due_at), related=related)
     if row is None:

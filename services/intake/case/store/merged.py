@@ -56,7 +56,7 @@ _ANSWER, _SUPPORTER = merged_answer.c, supporters.c
 
 
 def build_household_key(main_id: Expression) -> Expression:
-    """Return `HOUSEHOLD` for the reports of a matter, where a reporter may have named the home only once."""
+    """Return the SQL for a report's household. If a report names none, its reporter's others may."""
     named = sa.func.max(c.household).over(partition_by=(main_id, _RESIDENT))
     return sa.func.coalesce(c.household, sa.case((_RESIDENT.is_not(None), named)), HOUSEHOLD)
 

@@ -141,9 +141,8 @@ def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
         source = pending.pop()
         is_new = source is case and before.work.lead is None
         households = () if is_new else uow.store(SeparatedStore).get(source.case_id) or ()
-        for other in filter(
-            None, (store.get(each) for each in (*source.split_with, *households) if each not in done)
-        ):
+        linked = (store.get(each) for each in (*source.split_with, *households) if each not in done)
+        for other in filter(None, linked):
             done.add(other.case_id)
             step = confidentiality.apply_mark(other, actor) if is_marked else Outcome(other, (), ())
             if is_narrowed and (other.case_id in households or inheritance.is_made_from(other, source)):

@@ -105,9 +105,9 @@ def take_as_answer(said: Any, uow: UnitOfWork) -> CaseReceipt | None:
 
 
 def _find_undone_finish(case: Case, uow: UnitOfWork, *, fixed: bool | None) -> Finish | None:
-    """Return an end to answer after an incident has resumed, because its question may still be shown.
+    """Return the earlier end of a resumed incident, since a reporter may still answer its question.
 
-    The place is still affected, so only a No is taken from somebody who was never asked, or has said No.
+    The place is still affected, so "fixed" is accepted only from somebody who was asked and has not said No.
     """
     if case.master_id is None or (main := find_resumed_incident(uow.connection, case)) is None:
         return None
@@ -153,9 +153,9 @@ def is_by_guest(case: Case, uow: UnitOfWork) -> bool:
 
 
 def _pass_on(case: Case, main: Case, uow: UnitOfWork) -> None:
-    """Give a separated case to an open incident, or else to a department.
+    """Attach a separated case to an open incident, or else send it to a department.
 
-    It gets no order if its building is about to resume the incident.
+    It is not sent if several households there object, because that will resume the incident.
     """
     if outcome := rejoin(case, main, uow):
         save(outcome, uow)

@@ -31,14 +31,14 @@ def find_due_day(main: Case, uow: UnitOfWork) -> date | None:
 
 
 def find_promised_day(cases: Iterable[Case], now: datetime, calendar: Calendar) -> date | None:
-    """Return the first day at whose closing time one of the cases is due, if that is still to come."""
+    """Return the earliest future day on which one of the cases is due at closing time, if any."""
     times = (each.work.due_at for each in cases if each.work.due_at and each.work.due_at > now)
     days = (to_local_day(at) for at in times if at == compute_end_of_day(to_local_day(at), calendar).at)
     return min(days, default=None)
 
 
 def choose_due_day(now: datetime, usual: timedelta, calendar: Calendar) -> date | None:
-    """Return the first day whose closing time leaves some hours, if that is within the `usual` limit."""
+    """Return the first day whose closing time is at least `_SHORTEST` away; None if `usual` is shorter."""
     day = to_local_day(now)
     while (end := compute_end_of_day(day, calendar).at) < now + _SHORTEST:
         day += timedelta(days=1)

@@ -11,7 +11,7 @@ from services.intake.incident.targets import OpenIncidents, find_target
 
 
 def rejoin(case: Case, main: Case, uow: UnitOfWork) -> Outcome | None:
-    """Return the step that attaches a report which has left `main` because it was not fixed, if any.
+    """Return the step that attaches a report to an open incident after it left `main` as not fixed.
 
     A report stays apart once somebody has taken it out, or has given it to another department.
     """

@@ -141,7 +141,7 @@ def list_unfixed(connection: Connection, main_id: UUID) -> list[Case]:
 
 
 def list_objections(connection: Connection, incident_id: UUID) -> list[Case]:
-    """Return the cases whose "not fixed" stands against the present restoration of their place."""
+    """Return the cases whose reporters have answered "not fixed" since their place was last restored."""
     return CaseStore.fetch(connection, _OBJECTIONS, {"main_id": incident_id})
 
 
@@ -190,7 +190,7 @@ class MergedRatings(TableStore[UUID, MergedRating], table=merged_rating, upsert=
 
 
 def record_rating(answer: AnswerOutcome, main_id: UUID, uow: UnitOfWork) -> None:
-    """Keep an answer's rating. "Not fixed" is a bad one; "fixed" without a score leaves the one before."""
+    """Store an answer's rating. "Not fixed" counts as dissatisfied; "fixed" without a score is ignored."""
     if answer.fixed is False or (answer.fixed and answer.score is not None):
         is_satisfied = answer.fixed and (answer.score or 0) >= SATISFIED_FROM
         rating = MergedRating(main_id=main_id, at=uow.now, satisfied=is_satisfied)

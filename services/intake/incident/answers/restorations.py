@@ -45,7 +45,7 @@ class Ending(NamedTuple):
 def _select_first(
     field: str, kind: type[sa.Integer] | TIMESTAMP, building: _Code, grid: _Code
 ) -> sa.ScalarSelect[Any]:
-    """Select a field of the place's restoration. A building's own comes before that of its grid."""
+    """Select a field of the earliest restoration that covers a building or its grid."""
     return (
         sa.select(sa.func.min(sa.cast(text_at(_RESTORATIONS.c.value, field), kind)))
         .where(json_at(_RESTORATIONS.c.value, "places").has_any(array([building, grid])))
@@ -61,7 +61,7 @@ def _restored_at(building: _Code, grid: _Code) -> sa.ColumnElement[datetime]:
 
 
 def select_restored_at(main_id: sa.ColumnElement[UUID], report: sa.FromClause) -> sa.ScalarSelect[datetime]:
-    """Select since when an incident is over at the place of a `report`; null while that is affected."""
+    """Select the time at which an incident ended at a report's place; NULL while that is affected."""
     return (
         sa.select(_restored_at(text_at(report.c.building, "code"), report.c.grid))
         .where(_INCIDENT.c.incident_id == main_id)

@@ -20,13 +20,13 @@ def get_place(case: Case) -> str:
 
 def are_several(reports: Iterable[Case]) -> bool:
     """Return whether two reports are known to come from different households."""
-    return any(_differ(one, other) for one, other in combinations(reports, 2))
+    return any(_are_different_households(one, other) for one, other in combinations(reports, 2))
 
 
-def _differ(one: Case, other: Case) -> bool:
-    """Return whether something tells two reports' households apart, and nothing says that they are one."""
-    found = list(_compare(one, other))
-    return bool(found) and not any(found)
+def _are_different_households(one: Case, other: Case) -> bool:
+    """Return whether two reports are from different households: they differ in every fact that both have."""
+    are_same = list(_compare(one, other))
+    return bool(are_same) and not any(are_same)
 
 
 def _compare(one: Case, other: Case) -> Iterator[bool]:

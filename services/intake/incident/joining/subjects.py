@@ -17,7 +17,7 @@ _LIKELY_SHARE = 0.2
 
 
 class Subject(NamedTuple):
-    """A report's own or likely category in its meaning, and the `supplies` whose outage it may be about.
+    """What a report is about: its given or likely category, and the `supplies` that may be off.
 
     There are several supplies if the report only asks when "it" comes back.
     """

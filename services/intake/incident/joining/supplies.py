@@ -35,7 +35,7 @@ class Sign(IntEnum):
 
 
 def read_signs(text: str) -> dict[Supply, Sign]:
-    """Return what a report's text says about each supply. Of several, it implies only the likeliest."""
+    """Return how strongly a text says that each supply is off. Only the likeliest can be `IMPLIED`."""
     words = load_vocabulary()
     said = words.clean(text)
     scores = {

@@ -68,7 +68,7 @@ def _raise_danger(case: Case, text: str, uow: UnitOfWork) -> UUID:
 
 
 def _report_apart(case: Case, uow: UnitOfWork) -> Case:
-    """Create a case for the danger of a report that stays in its incident."""
+    """Create a separate case for a danger, so that the original report can stay in its incident."""
     grid = get_current_area(uow, case)
     second = SecondCase(uuid7(), take_case_number(uow, grid.district), grid, _NEEDS_HELP, len(_NEEDS_HELP))
     outcome = later_danger.report(

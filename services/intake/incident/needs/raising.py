@@ -21,7 +21,7 @@ _CALL_INTERVAL = timedelta(minutes=10)
 
 
 def note_need(case: Case, before: Case | None, uow: UnitOfWork) -> None:
-    """Raise a help request if a step has joined a report that calls for one, or has added such words."""
+    """Raise a help request if a joined report, or text just added to it, says that somebody needs help."""
     if case.master_id is None:
         return
     if before is None:
@@ -44,25 +44,25 @@ def note_yes(case: Case, report: ReportCase, uow: UnitOfWork) -> None:
 
 
 def raise_request(case: Case, uow: UnitOfWork, *, said_yes: bool = False, chosen: UUID | None = None) -> None:
-    """Put a home before the dispatchers and, if its report has joined and names a building, on the roll call.
+    """Raise a help request for the dispatchers.
 
-    `chosen` is the incident that the reporter named, which a private or late report does not join.
+    The home is also put on the roll call if its report has joined an incident and names a building. `chosen`
+    is the incident that the reporter named, which a private or late report does not join.
     """
     store, joined = uow.store(HelpRequests), _find_incident(case, uow)
     known = store.get(case.case_id) or HelpRequest(case_id=case.case_id, raised_at=uow.now)
-    building = (
-        case.place.building.code if joined and case.place.building and not case.is_private_matter else None
-    )
-    calls = known.due_at is None and _claim_call(uow)
+    may_list = joined and not case.is_private_matter
+    building = case.place.building.code if may_list and case.place.building else None
+    calls_dispatchers = known.due_at is None and _claim_call(uow)
     request = replace(
         _make_due(known, uow),
         incident_id=joined or chosen or known.incident_id,
         said_yes=known.said_yes or said_yes,
         is_on_roll_call=known.is_on_roll_call or building is not None,
-        called_at=uow.now if calls else known.called_at,
+        called_at=uow.now if calls_dispatchers else known.called_at,
     )
     store.put(case.case_id, request)
-    if calls or building:
+    if calls_dispatchers or building:
         event = HelpRequested(
             case_id=case.case_id,
             incident_id=joined,
@@ -70,7 +70,7 @@ def raise_request(case: Case, uow: UnitOfWork, *, said_yes: bool = False, chosen
             door_id=derive_door_id(case.case_id, case.place.household)
             if building and case.place.household
             else None,
-            calls_dispatchers=calls,
+            calls_dispatchers=calls_dispatchers,
             at=uow.now,
         )
         subject = f"news:{uuid7()}"
@@ -78,7 +78,7 @@ def raise_request(case: Case, uow: UnitOfWork, *, said_yes: bool = False, chosen
 
 
 def _note_joined(case: Case, incident_id: UUID, uow: UnitOfWork) -> None:
-    """Read a report that has just joined, and those that were merged into it before."""
+    """Check a report that has just joined an incident for words of need, and so too its merged reports."""
     known = uow.store(HelpRequests).get(case.case_id)
     if known is None:
         is_new = mentions_need(case.report.typed_text, *case.report.later_words)
@@ -96,7 +96,7 @@ def _note_joined(case: Case, incident_id: UUID, uow: UnitOfWork) -> None:
 
 
 def _reopen(case: Case, uow: UnitOfWork) -> None:
-    """Show the dispatchers whatever a home that needs help says next, such as that nobody has come."""
+    """Reopen a help request when the home adds text, such as that nobody has come."""
     store = uow.store(HelpRequests)
     if case.report.additions[-1].role != By.DISPATCHER and (known := store.get(case.case_id)):
         store.put(case.case_id, _make_due(known, uow))
@@ -107,7 +107,7 @@ def _make_due(request: HelpRequest, uow: UnitOfWork) -> HelpRequest:
 
 
 def _claim_call(uow: UnitOfWork) -> bool:
-    """Return whether to wake the dispatchers: not if a request that still waits has only just done so."""
+    """Return whether to alert the dispatchers, and note it. They are alerted once in `_CALL_INTERVAL`."""
     store = uow.store(LastCall)
     if (last := store.get(LastCall.KEY)) and uow.now - last < _CALL_INTERVAL:
         return False

@@ -50,7 +50,7 @@ class HelpRequests(TableStore[UUID, HelpRequest], table=help_requests, upsert=Tr
 
 
 class LastCall(Store[str, datetime]):
-    """Under one `KEY`, when a request that still waits last woke the dispatchers."""
+    """The time at which a waiting request last alerted the dispatchers, stored under one `KEY`."""
 
     KEY = "last"
 

@@ -46,7 +46,10 @@ def set_affected(
     *,
     role: str,
 ) -> Incident:
-    """Keep an incident open in the `affected` parts with one order, and tell those whose part has changed."""
+    """Keep an incident open in the `affected` parts, and notify those whose part has changed.
+
+    If the lead has completed its order, it gets another.
+    """
     before = restoring.select_affected(incident, area)
     restored, resumed = before - affected, affected - before
     is_resumed = bool(resumed) or role == SYSTEM
@@ -108,9 +111,9 @@ def follow_rework(incident: Incident, main: Case | None, uow: UnitOfWork) -> Inc
 
 
 def order_rest(incident: Incident, uow: UnitOfWork) -> bool:
-    """Order the rest if places were named as affected after the completion, and return whether they were.
+    """Give the lead another order if places were marked as affected after it completed the last one.
 
-    This happens because the news of a completion takes a moment to arrive from dispatch.
+    Returns whether it did. This can happen because news of a completion takes a moment to arrive.
     """
     main = load_for_command(uow, incident.incident_id)
     timeline = reversed(uow.store(Timeline).timeline_of(main))

@@ -157,7 +157,8 @@ def end(command: EndIncident, uow: UnitOfWork) -> IncidentReceipt:
     area = restoring.load_parts(incident, uow)
     restored = area if command.restored is None else _require_parts(area, command.restored, "restored")
     affected = restoring.select_affected(incident, area) - restored
-    if affected := affected | _require_parts(area, command.still_affected, "still_affected"):
+    affected |= _require_parts(area, command.still_affected, "still_affected")
+    if affected:
         _check_resumable(incident, uow)
         estimate = _parse_estimate(command.estimate, after=uow.now) or incident.estimate
         update = replace(result, estimate=estimate)
@@ -308,11 +309,8 @@ def _require_text(text: str, field: str) -> str:
 def _correct_supply(incident: Incident, command: ChangeIncident) -> Supply:
     """Return the supply after a change: the chosen one, or the one that only the new title states."""
     stated = find_stated_outage(command.title)
-    return (
-        command.supply
-        or (stated if stated != find_stated_outage(incident.title) else None)
-        or incident.supply
-    )
+    newly_stated = stated if stated != find_stated_outage(incident.title) else None
+    return command.supply or newly_stated or incident.supply
 
 
 _MAIN = ((CaseStore, attrgetter("incident_id")),)

@@ -56,7 +56,7 @@ def notify_staff(incident: Incident, news: IncidentNews, uow: UnitOfWork) -> Non
 def announce(incident: Incident, uow: UnitOfWork, change: Change | None = None) -> Incident:
     """Emit the events that make registry announce a just-saved incident, and return it.
 
-    They tell the places of the `change`, or else all that were not restored earlier.
+    They address the places of the `change` or, without one, all places that are still affected.
     """
     reporters = _list_reporters(incident, change, uow)
     subject, emitted = f"incident:{incident.incident_id}", incident.emitted

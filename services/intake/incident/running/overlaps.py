@@ -29,7 +29,10 @@ _WAS_HELD = sa.text("SELECT 1 FROM incident_log WHERE incident_id = :id AND kind
 
 
 def hold_if_overlapping(planned: Incident, uow: UnitOfWork) -> bool:
-    """Return whether a planned outage must wait. The first time, propose to the dispatchers that it joins."""
+    """Return whether a planned outage overlaps a running one, and so must wait.
+
+    The first time, the dispatchers are asked to combine the two.
+    """
     if find_rival(planned, list_open_incidents(uow.connection), uow.connection) is None:
         return False
     if not uow.connection.scalar(_WAS_HELD, {"id": planned.incident_id}):
@@ -61,14 +64,14 @@ def find_absorbed(planned_id: UUID | None, running: Incident, uow: UnitOfWork) -
 
 
 def combine_updates(planned: Incident, running: Incident, now: datetime) -> IncidentUpdate:
-    """Return a planned outage's words as an update, so that the lead reads them, with the later estimate."""
+    """Return an update for the running incident, with the planned outage's text and the later estimate."""
     estimate = running.estimate and planned.estimate and max(running.estimate, planned.estimate)
     text = f"{planned.title}：{planned.latest.text}" if planned.latest else planned.title
     return IncidentUpdate(at=now, text=text, estimate=estimate)
 
 
 def absorb(planned: Incident, running: Incident, uow: UnitOfWork) -> Incident:
-    """Close a planned outage without calling it off; return the widened incident, at work in its places."""
+    """Close a planned outage that a running incident takes over, and return that incident."""
     closed = replace(
         planned,
         state=IncidentState.DISMISSED,

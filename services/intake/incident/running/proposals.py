@@ -92,7 +92,7 @@ class _Report(ProposedReport, frozen=True, kw_only=True):
 
 
 class _Burst(NamedTuple):
-    """Reports of one supply, or else of one category, and the category that an incident of them would get."""
+    """Many recent reports about one supply or category, and the category that their incident would get."""
 
     supply: Supply
     category: Category
@@ -244,12 +244,11 @@ def _find_bursts(
 
 
 def _build_burst(key: str, reports: list[_Report], eligible: Mapping[str, Category]) -> _Burst | None:
-    """Return a burst under a category of its supply if there is one, and else under its commonest."""
+    """Return a burst. Its category is one for its supply if there is one, else its reports' commonest."""
     supply = key if isinstance(key, Supply) else Supply.NONE
     uses = Counter(each.category for each in reports)
-    choices = [each for each in eligible.values() if find_category_supply(each) is supply] or [
-        each for each in eligible.values() if uses[each.code]
-    ]
+    of_supply = [each for each in eligible.values() if find_category_supply(each) is supply]
+    choices = of_supply or [each for each in eligible.values() if uses[each.code]]
     if not (reports and choices):
         return None
     return _Burst(supply, max(choices, key=lambda each: uses[each.code]), reports)

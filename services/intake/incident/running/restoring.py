@@ -66,17 +66,16 @@ def name_parts(parts: Parts, area: Parts, incident: Incident) -> tuple[str, ...]
 
 
 def list_report_places(parts: Parts, area: Parts) -> set[str]:
-    """Return the codes by which reports belong to these parts.
+    """Return the codes of these parts, and of the grids that have no other part.
 
-    A report that names no building belongs to them if its grid has no other part.
+    A report belongs to the parts if it has one of these codes as its building or grid.
     """
-    return {each.code for each in parts} | (
-        {each.grid for each in parts} - {each.grid for each in area - parts}
-    )
+    whole_grids = {each.grid for each in parts} - {each.grid for each in area - parts}
+    return {each.code for each in parts} | whole_grids
 
 
 def divide(incident: Incident, area: Parts, affected: Parts, *, now: datetime) -> Incident:
-    """Return an incident as open in the `affected` parts. The rest is restored by its next log entry.
+    """Return an incident that is open in the `affected` parts, and restored in the rest of its area.
 
     Parts that were restored before keep their time, so that their households are asked only once.
     """

@@ -63,7 +63,7 @@ _REPORTED_SINCE = CaseStore.select().where(
 
 
 def resume_all(database: Database) -> None:
-    """Resume the incidents that are not over, and take their households' separate cases back in."""
+    """Resume the incidents that turn out not to be over, and attach their separated reports again."""
     with database.reading() as connection:
         now = cell_now(connection)
         watched = connection.execute(_WATCHED, {"since": now - REOPENING_PERIOD}).all()
@@ -115,7 +115,7 @@ def _list_disputing(connection: Connection, incident: Incident, now: datetime) -
 
 
 def _group_several(reports: Iterable[Case]) -> dict[str, list[Case]]:
-    """Return the reports of each place that has some from several households."""
+    """Group reports by place, and keep the places at which several households have reported."""
     places = defaultdict(list)
     for each in reports:
         places[get_place(each)].append(each)

@@ -24,7 +24,7 @@ RETURNING case_id, sent
 
 
 def get_approval(case: Case) -> Approval | None:
-    """Return the approval that an application stands for now; None if there is none, or it is secret."""
+    """Return an application's current approval; None if there is none, or the case is secret."""
     if is_secret(case):
         return None
     application, decision = get_application(case), get_decision(case)

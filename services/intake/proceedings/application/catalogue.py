@@ -89,7 +89,10 @@ def load_catalogue(connection: Connection, day: date) -> Catalogue:
 
 
 def _place_examples(services: Sequence[Category], day: date) -> Iterator[CatalogueItem]:
-    """Yield each example with the category that resembles its own; of several, the closest by name."""
+    """Yield each built-in example under the district's category that resembles the example's own.
+
+    If several do, the one with the closest name is chosen.
+    """
     for item in _load_examples().values():
         ranks = {
             each.code: (each.in_force(day), each.code == item.category, len({*each.name} & {*item.name}))

@@ -128,13 +128,13 @@ def supply(
     case = set_application(case.with_changes(documents=documents), application)
     # If the list of missing papers follows as a step of its own, it is not given twice.
     is_listed_next = before.to_check and case.state is State.REPORTED
-    text = "。".join(
-        filter(None, [*([] if is_listed_next else _describe_missing(application).values()), note])
-    )
+    missing = [] if is_listed_next else list(_describe_missing(application).values())
+    text = "。".join(filter(None, [*missing, note]))
     if case.awaits_papers and not application.missing:
         row, actor = _check_implied_step(case, Step.COMPLETE_PAPERS, principal, now)
     detail = {"text": text} if text else {}
-    detail |= {"absence_noted": "true"} if command.on_absence and is_reporter_absent(case) else {}
+    if command.on_absence and is_reporter_absent(case):
+        detail["absence_noted"] = "true"
     recorded = advance(case, row, actor, detail=detail)
     return chain_step(recorded, lambda case: pass_on(case, application, principal, now, destination))
 

@@ -13,7 +13,7 @@ _GRANTS = frozenset({Finding.APPROVED, Finding.UPHELD, Finding.PARTLY_UPHELD})
 
 
 def list_findings(case: Case, shown: Sequence[CaseAbsence]) -> tuple[Finding, ...]:
-    """Return the conclusions that are open to a caller who is `shown` these absences."""
+    """Return the conclusions that the caller may record, given the absences that they are `shown`."""
     known, findings = _list_known(case, shown), case.restriction.rules.findings
     if not known:
         return findings
@@ -22,7 +22,10 @@ def list_findings(case: Case, shown: Sequence[CaseAbsence]) -> tuple[Finding, ..
 
 
 def check_conclusion(case: Case, command: ConcludeCase, shown: Sequence[CaseAbsence]) -> None:
-    """Check that no dead party agrees to anything, and that nothing is granted unaware. Raises: Invalid."""
+    """Refuse an agreement by a party who has died, and a grant that does not acknowledge an absence.
+
+    Raises: Invalid.
+    """
     known = _list_known(case, shown)
     if command.finding in AGREEMENTS and _bars_agreement(case, known):
         raise Invalid(

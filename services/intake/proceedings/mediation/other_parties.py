@@ -31,9 +31,9 @@ def list_informed(case: Case) -> tuple[UUID, ...]:
 
 
 def build_record(case: Case, account: UUID | None) -> CaseProceeding | None:
-    """Return the days of the meetings and the agreement, if the account is another party and there are any.
+    """Return what another party may read of a mediation: the days of its meetings, and its agreement.
 
-    A party learns of a dispute from the mediator, so an unmediated report is not shown.
+    Returns None if there are none yet, because a party should learn of a dispute from the mediator.
     """
     mediation, agreement = get_mediation(case), _get_agreement(case)
     meetings, broken = mediation.meetings if mediation.consents else (), get_record(case).broken_agreement

@@ -103,9 +103,8 @@ def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: 
     )
     parts = (request.text, answer and f"【原答复】{answer}", f"【原诉求 {case.number}】{case.report.text}")
     quoted = request._replace(text="\n\n".join(filter(None, parts))[:MAX_TEXT_LENGTH])
-    return build_second_case(
-        case.with_changes(reported_at=actor.now, occurred_at=actor.now), quoted
-    ).with_changes(
+    review_case = build_second_case(case.with_changes(reported_at=actor.now, occurred_at=actor.now), quoted)
+    return review_case.with_changes(
         classification=case.classification,
         proceeding=CaseProceeding(persons=get_record(case).persons, petition=review),
     )

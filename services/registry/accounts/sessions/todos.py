@@ -24,7 +24,10 @@ _PENDING = sa.select(sa.func.count(), sa.func.min(phone_changes.c.changed_at)).w
 
 
 def _find(connection: Connection, principal: Principal, now: datetime) -> Iterator[Todo]:
-    """Yield the numbers that others have entered. They fall to dispatchers if there is no inspector."""
+    """Yield one to-do for the changed numbers that the caller may verify.
+
+    Inspectors get it, or dispatchers if there is no inspector.
+    """
     count, since = connection.execute(_PENDING, {"reader": principal.account}).one()
     if count and (
         principal.has(Role.INSPECTOR)

@@ -89,7 +89,7 @@ def list_closings(
 
 
 def count_never_reached(connection: Connection, grids: Collection[str]) -> tuple[NeverReachedCount, ...]:
-    """Count whom each roll call's last ending has left unreached in some grids, unless it runs again."""
+    """Count the people whom each ended roll call has not reached in these grids, by community."""
     is_closed = canvasses.c.closings.is_not(None)
     closed = Canvasses.fetch(connection, Canvasses.select().where(is_closed))
     last = {each.canvass_id: each.closings[-1] for each in closed if each.closings}

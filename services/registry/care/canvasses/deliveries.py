@@ -25,7 +25,7 @@ _DEPUTY = "社区服务中心"
 
 
 def update_delivery(canvass: Canvass, target: Target, message: AnswerCanvass, uow: UnitOfWork) -> None:
-    """Open an errand for a target's newest answer, and end those of the answers that it corrects."""
+    """Open an errand if a target's newest answer asks for supplies; end those of corrected answers."""
     answer, store = target.answers[-1], uow.store(Commitments)
     for answer_id in answer.replaces:
         earlier = store.get(_derive_errand_id(target, answer_id))

@@ -33,7 +33,7 @@ def update_watches(canvass: Canvass, target: Target, uow: UnitOfWork) -> None:
 
 
 def update_register(before: Target, after: Target, uow: UnitOfWork) -> None:
-    """Hand in a move or an empty flat when the result becomes `gone`; take it back when that changes."""
+    """Submit a register update when a result becomes `gone`, and retract it when that is corrected."""
     was_gone, gone = _find_gone(before), _find_gone(after)
     if after.household is None or after.report_id or bool(was_gone) == bool(gone):
         return

@@ -39,15 +39,15 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
         building = repository.find_building(uow.connection, home.household or "")
         part = uow.store(Parts).get((target.canvass_id, building))
         if part is not None and part.ended_at is not None:
-            continue  # It is over in her new building, so she stays on a list that somebody works on.
+            continue  # The canvass has ended in the new building, so the person stays on the old list.
         uow.store(Targets).put(target.target_id, replace(target, building=building, household=home.household))
         uow.store(Parts).put(
             (target.canvass_id, building), Part(canvass_id=target.canvass_id, building=building)
         )
         if repository.find_grid(uow.connection, target.building) != home.grid:
             canvass = uow.store(Canvasses).get(target.canvass_id)
-            told = _choose_news(is_roll_call=bool(canvass and canvass.incident_id))
-            news.tell_staff(told, target.canvass_id, community=home.community, grid=home.grid)
+            kind = _choose_news(is_roll_call=bool(canvass and canvass.incident_id))
+            news.tell_staff(kind, target.canvass_id, community=home.community, grid=home.grid)
     if undone := [each.before.building for each in changes if each.is_undoing and each.before]:
         uow.keep()
         uow.flush()

@@ -237,10 +237,10 @@ def add_diary_notes(
 
     def note_of(target: Target, recorded: Answer) -> str:
         entry = entries.get(recorded.entry_id)
-        if entry is None or (
-            (target.is_marked_confidential(entry) if principal.has(Role.CLERK) else entry.confidential)
-            and not may_read_confidential(principal, grid=entry.grid, author=entry.written_by)
-        ):
+        if entry is None:
+            return ""
+        is_secret = target.is_marked_confidential(entry) if principal.has(Role.CLERK) else entry.confidential
+        if is_secret and not may_read_confidential(principal, grid=entry.grid, author=entry.written_by):
             return ""
         latest = next(each for each in reversed(target.answers) if each.entry_id == recorded.entry_id)
         if recorded is not latest or entry.corrected_at is None:

@@ -24,7 +24,7 @@ _REMINDED_FOR = timedelta(days=15)
 
 
 def remind_all(database: Database) -> None:
-    """Remind each roll call's grids once before their people are overdue, and from then on daily."""
+    """Remind each roll call's grids of unreached people: once beforehand, and daily once overdue."""
     with database.reading() as connection:
         now = cell_now(connection)
         found = unreached.list_by_grid(connection, listed_after=now - _REMINDED_FOR)

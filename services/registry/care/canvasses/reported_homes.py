@@ -15,7 +15,7 @@ from services.registry.care.rounds.news import Newsletter
 
 
 def add_home(event: HelpRequested, uow: UnitOfWork) -> None:
-    """List a home and wake its grid worker, even if the roll call has not been started or has ended."""
+    """Put a reported home on a roll call and alert its grid worker, even if that is not running."""
     canvass_id, building = event.incident_id, event.building
     if canvass_id is None or building is None:
         return

@@ -33,10 +33,10 @@ _PAST_DUE = (
 def _find_roll_calls(connection: Connection, principal: Principal, now: datetime) -> Iterator[Todo]:
     """Yield a row for each roll call. The district head and the committee get it once it is overdue."""
     found = roll_call.find_unreached(connection, principal)
+    if not found:
+        return
     acts = principal.has(Role.GRID_WORKER, Role.CLERK, Role.DISPATCHER)
-    for canvass in (
-        Canvasses.find(connection, list({each.canvass_id for each in found})).values() if found else ()
-    ):
+    for canvass in Canvasses.find(connection, list({each.canvass_id for each in found})).values():
         grids = [each for each in found if each.canvass_id == canvass.canvass_id]
         first = min(grids, key=lambda each: each.since)
         if acts or first.due_at <= now:
@@ -58,7 +58,9 @@ def _find_overdue(connection: Connection, principal: Principal, now: datetime) -
     ids = connection.scalars(_PAST_DUE, {"today": to_local_day(now), "grids": grids}).all()
     found = [each for only in ids for each in repository.list_progress(connection, grids, only=only)]
     left = {each.canvass_id: each.remaining for each in found if each.remaining and not each.is_ended}
-    for each in Canvasses.find(connection, list(left)).values() if left else ():
+    if not left:
+        return
+    for each in Canvasses.find(connection, list(left)).values():
         yield build_todo(
             TodoKind.CANVASS,
             each.canvass_id,

@@ -133,7 +133,7 @@ def is_back(changes: Sequence[PersonChange], *, has_died: bool, away_for: timede
 
 
 class _Follower:
-    """Applies the changes of one transaction."""
+    """Applies one transaction's deaths and moves to commitments, and collects the news about them."""
 
     def __init__(self, uow: UnitOfWork) -> None:
         self._uow, self._store, self._today = uow, uow.store(Commitments), to_local_day(uow.now)
@@ -149,7 +149,7 @@ class _Follower:
                 self._take_back(commitment, home)
                 return
         if any(each.until is None for each in stays):
-            # They never lived here, so it is owed to those who do.
+            # Those who were registered here by mistake do not count.
             changes = [each for each in changes if each not in mistaken]
         owed = _find_owed(stays, {each.person_id for each in changes}, since=commitment.owed_since)
         changed = [each for each in changes if each.person_id in owed]
@@ -202,7 +202,10 @@ class _Follower:
             self.news.tell_helpers(CareNews.TASK_CHANGED, moved, moved.helpers)
 
     def _take_back(self, commitment: Commitment, home: Home) -> None:
-        """Return a commitment that followed a mistaken move. A plan that was merged leaves its host's."""
+        """Move a commitment back after a mistaken move.
+
+        If it was merged into the visits of its new household, those are flagged for review.
+        """
         if commitment.ended_at is None:
             self.hand_over(commitment, home, is_undoing=True)
         elif commitment.change is None:
@@ -212,7 +215,7 @@ class _Follower:
             self.hand_over(relocation.resume(commitment), home, is_undoing=True)
 
     def _spread(self, commitment: Commitment, homes: Sequence[Home], *, stays_too: bool) -> None:
-        """Move a commitment to the first home, and continue copies in the others."""
+        """Move a commitment to the first home, and copy it to the others. `stays_too` leaves a copy."""
         self.hand_over(commitment, homes[0])
         for home in homes[1:]:
             self.hand_over(replace(commitment, commitment_id=uuid4()), home)
@@ -220,7 +223,7 @@ class _Follower:
             self._save(replace(commitment, commitment_id=uuid4(), change=CommitmentChange.HOUSEHOLD_CHANGED))
 
     def _lapse_or_ask(self, commitment: Commitment, cause: CommitmentChange) -> None:
-        """End visits and requests. A promise may still be owed, and an errand's papers have to go back."""
+        """End visits and requests for help; ask the owner to decide about a promise or an errand."""
         if commitment.kind in {Kind.VISIT, Kind.HELP}:
             self._save(relocation.lapse(commitment, cause, now=self._uow.now))
             self.news.tell_owner(CareNews.ENDED, commitment)
@@ -240,7 +243,7 @@ class _Follower:
     def _list_homes_in_need(self, changes: Sequence[PersonChange], staying: set[UUID]) -> list[Home]:
         """Return the present homes of the oldest member and of the old or frail ones, oldest first.
 
-        Visits do not say for whose sake they were agreed. They do not follow a son who moves out.
+        A plan of visits does not say whom it is for, so it follows these people, and not a son who moves out.
         """
         homes = {each.person_id: home for each in changes if (home := find_present_home(each))}
         people = sorted(
@@ -282,9 +285,10 @@ class _Follower:
 
 
 def _find_owed(stays: Sequence[Stay], changed: set[UUID], *, since: date) -> set[UUID]:
-    """Return those who lived in a household when a commitment came to it, or else all who have since.
+    """Return the persons to whom a household's commitment is owed.
 
-    A departure may be dated back, and a corrected address leaves no stay behind; both still count.
+    They are those who lived there when it began or, if nobody did, all who have since. The `changed` persons
+    count even if their departure was dated back, or a corrected address has left no record of their stay.
     """
     recent = [
         each

@@ -18,7 +18,7 @@ from services.registry.residents.property.buildings import find_building
 
 
 class _Handovers(Staged):
-    """The grids and buildings whose handover one transaction has told of, from whichever kind of care."""
+    """The pairs of grid and building whose handover this transaction has announced already."""
 
     def __init__(self, uow: Unit) -> None:
         super().__init__(uow)
@@ -31,7 +31,7 @@ class _Handovers(Staged):
 
 
 class Newsletter:
-    """Collects the news of one transaction, so that a grid hears once of a whole family or building."""
+    """Collects one transaction's news, so that a grid gets one message for a whole family or building."""
 
     def __init__(self, uow: UnitOfWork) -> None:
         self._uow = uow

@@ -184,7 +184,10 @@ def list_entries(database: Database, principal: Principal, query: ListEntries) -
 
 
 def _limit_to_reading(view: DiaryEntryView) -> DiaryEntryView:
-    """Return an entry of another grid without what may concern other people there, and without actions."""
+    """Return a read-only view of another grid's entry, without its versions, kept promise and case.
+
+    Those may concern other people in that grid.
+    """
     return replace(view, earlier=(), kept_promise=UNSET, case_id=None, correctable=False, withdrawable=False)
 
 

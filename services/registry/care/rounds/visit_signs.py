@@ -27,9 +27,9 @@ WHERE household = :household AND valid_from <= :day AND :day < coalesce(valid_to
 
 
 def apply_entry(entry: Entry, uow: UnitOfWork) -> None:
-    """Record a sign of life in the watch over the person whom an entry shows to be well.
+    """Record a sign of life in the watch over the person whom a diary entry shows to be well.
 
-    In any other watch of the household, take back a sign that rests on the entry.
+    In the household's other watches, any sign that was taken from this entry is withdrawn.
     """
     by = find_carer(uow.principal, community=entry.community, grid=entry.grid)
     for each in _lock_watches(entry, uow):
@@ -54,7 +54,7 @@ def apply_correction(found: Entry, corrected: Entry, uow: UnitOfWork) -> None:
 
 
 def retract_entry(entry: Entry, uow: UnitOfWork) -> None:
-    """Take back the sign of life that rests on an entry, if there is one."""
+    """Withdraw any sign of life that was taken from a diary entry."""
     for each in _lock_watches(entry, uow):
         _save(each, watch.retract_visit(each, entry.entry_id, now=uow.now), uow)
 

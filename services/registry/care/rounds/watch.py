@@ -119,9 +119,10 @@ def record_visit(commitment: Commitment, entry_id: UUID, *, by: Role, at: dateti
 
 
 def retract_visit(commitment: Commitment, entry_id: UUID, *, now: datetime) -> Commitment:
-    """Take back the sign of life that rests on a mistaken diary entry.
+    """Withdraw the sign of life that was taken from a mistaken diary entry.
 
-    An alarm that the entry has ended or prevented goes on from now, so that everybody has their hour.
+    If the entry had ended or prevented an alarm, the alarm runs from now, so that each helper has the full
+    time.
     """
     terms = get_terms(commitment)
     sign = terms.visit_sign
@@ -244,9 +245,10 @@ def lapse(commitment: Commitment, ending: WatchEnding, *, now: datetime) -> Comm
 
 
 def restart(resumed: Commitment, *, ended_at: datetime, now: datetime) -> Commitment:
-    """Return a resumed watch whose next sign of life is due after today, or after a reported absence.
+    """Return a resumed watch with its next sign of life scheduled.
 
-    A sign that is not due yet stays due. An alarm that the end cut off within the last day starts again.
+    A sign that is not due yet keeps its time. An alarm that was cut off less than a day ago starts again.
+    Otherwise the next sign is due after today, or after a reported absence.
     """
     terms, today = get_terms(resumed), to_local_day(now)
     was_cut_off = terms.expected_at <= ended_at and now - ended_at < timedelta(days=1)

@@ -42,7 +42,7 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
 
 
 def follow_buildings(transfers: Sequence[BuildingTransfer], uow: UnitOfWork) -> None:
-    """Report the volunteers whose building has left a community. One that ends takes its teams along."""
+    """Report the volunteers whose building has left their community, unless that is dissolved."""
     givers = {
         each.building: each.community_before for each in transfers if each.community != each.community_before
     }

@@ -92,9 +92,9 @@ def apply_emergency_contact(person_id: UUID, uow: UnitOfWork) -> None:
 
 
 def match_with_register(database: Database) -> None:
-    """Follow emergency numbers that an import has changed.
+    """Update the watches whose person's emergency number has changed, as by an import.
 
-    A watch without a digest has never been matched: its relative becomes the register's emergency contact.
+    If a watch has never been compared with the register, its relative becomes the emergency contact there.
     """
     with database.reading() as connection:
         watches = Commitments.fetch(connection, Commitments.select().where(_IS_RUNNING))
@@ -116,7 +116,8 @@ def _match_watch(commitment_id: UUID, person_id: UUID, uow: UnitOfWork) -> None:
         if living := sorted((each.name, each.phone) for each in found if each.phone and not each.died_on):
             name, phone = living[0]
             # A contact without a number may be somebody else, whose name must not be lost.
-            if name in (known := person.facts.emergency_name or name[:MAX_CONTACT_NAME_LENGTH]):
+            known = person.facts.emergency_name or name[:MAX_CONTACT_NAME_LENGTH]
+            if name in known:
                 change_facts(person_id, uow, emergency_name=known, emergency_phone=phone)
     apply_emergency_contact(person_id, uow)
 

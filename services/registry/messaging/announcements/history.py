@@ -12,7 +12,7 @@ from services.registry.messaging.announcements.repository import AnnouncementSto
 def list_notices(connection: Connection, scope: HistoryScope) -> list[HistoryEntry]:
     """Return a page of what the district or the caller's community has announced to the residents.
 
-    A home has only those that they got while they lived there.
+    A household's page lists only those that its members got while they lived there.
     """
     if not scope.range.includes(HistoryKind.NOTICE):
         return []

@@ -1,5 +1,7 @@
 """The calendar in PostgreSQL: read and locked by year, written by upsert."""
 
+from calendar import DECEMBER
+
 import sqlalchemy as sa
 from sqlalchemy import Connection
 
@@ -61,4 +63,5 @@ def list_unpublished_years(connection: Connection) -> list[int]:
     """Return the unpublished years among the current year and, from December on, the next year."""
     settled = {each.year for each in list_years(connection) if not each.provisional}
     today = to_local_day(cell_now(connection))
-    return [year for year in range(today.year, today.year + 1 + today.month // 12) if year not in settled]
+    years = [today.year, today.year + 1] if today.month == DECEMBER else [today.year]
+    return [year for year in years if year not in settled]

@@ -82,7 +82,7 @@ class Category(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def list_groups(category: Category, by_code: Mapping[str, Category]) -> tuple[str, ...]:
-    """Return the codes above a category, from the first level down. A circle is followed once."""
+    """Return the codes of the groups above a category, from the top down. It stops at a cycle."""
     found: list[str] = []
     parent = category.parent
     while parent is not None and parent not in found:

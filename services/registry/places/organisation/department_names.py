@@ -62,7 +62,7 @@ def list_former_names(department: Department) -> list[str]:
 
 
 def make_name_key(name: str, district: str = "") -> str:
-    """Return what the usual names of a bureau share: `公安局` for `河东公安分局` in the district 河东区."""
+    """Return a key that is the same for a bureau's usual names: `公安局` for `河东公安分局` in 河东区."""
     own = re.escape(re.sub(r"(?<=..)[区县]$", "", district))
     short = re.sub(rf"^({own})?([区县]委?)?(?=...)", "", _NAMEPLATE.sub("", compact(name)))
     short = short.replace("分局", "局")

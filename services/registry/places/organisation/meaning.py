@@ -11,7 +11,7 @@ _GENERAL = re.compile(
 
 
 def is_same_matter(old: Category, new: Category) -> bool:
-    """Return whether a new definition only renames the old one, if nobody has said so.
+    """Guess whether a new definition of a category only renames the old one.
 
     One name must contain the other. If kind, department and urgency stay, a shared word is enough.
     """

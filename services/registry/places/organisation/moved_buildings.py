@@ -38,10 +38,10 @@ class MovedPlaces(Journal[str]):
 
 
 def has_transfers(connection: Connection) -> bool:
-    """Return whether any building waits for its open records."""
+    """Return whether any building has moved, and its open records have not followed yet."""
     return bool(connection.scalar(_ANY))
 
 
 def take_transfers(connection: Connection) -> list[BuildingTransfer]:
-    """Remove the waiting buildings, and return those that are not back where they were."""
+    """Empty the queue of moved buildings, and return those that have not been moved back."""
     return [BuildingTransfer(**row) for row in connection.execute(_TAKE).mappings()]

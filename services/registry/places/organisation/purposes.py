@@ -21,9 +21,9 @@ _PROCEDURES = {
 
 
 def check_purposes(before: Mapping[str, Category], after: Mapping[str, Category], day: date) -> None:
-    """Check the categories that a change leaves on a day.
+    """Check the purposes and traits of the categories on a day, as they are after a change.
 
-    What was wrong before the change is no reason to refuse it.
+    Faults that existed before the change are ignored.
 
     Raises: UnclassifiableError.
     """

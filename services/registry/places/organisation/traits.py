@@ -34,8 +34,8 @@ def propose_traits(
 ) -> Traits:
     """Return safe traits for a new category; `resembles` are those of the standard one that it is like.
 
-    The result has no purpose, and is publishable only if the standard category is. A `procedure` that
-    somebody has chosen counts instead of the one that would follow.
+    The result has no purpose, and is publishable only if the standard category is. A given `procedure`
+    overrides the derived one.
     """
     like = resembles or Traits()
     implied = derive_procedure(kind, urgency)
@@ -53,7 +53,7 @@ def derive_procedure(kind: Kind | None, urgency: Urgency | None) -> Procedure:
 
 
 def set_procedure(traits: Traits, procedure: Procedure) -> Traits:
-    """Return the traits with a procedure, counted as it says, and without the flags that do not fit it."""
+    """Return the traits with a procedure. Flags that do not fit it go, and its counting flag is set."""
     kept = {each for each in traits.flags if FLAG_PROCEDURES.get(each, procedure) is procedure}
     if procedure is not traits.procedure:
         kept -= set(_COUNTED_AS.values())

@@ -83,4 +83,5 @@ def list_known_positions(connection: Connection, *, without: Iterable[str] = ())
     outlines.
     """
     rows = connection.execute(_POSITIONS, {"without": list(without)}).all()
-    return tuple((each.x, each.y) for each in [row for row in rows if not row.fictional] or rows)
+    real = [row for row in rows if not row.fictional]
+    return tuple((row.x, row.y) for row in real or rows)

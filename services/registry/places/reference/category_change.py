@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from contracts.categories import Flag, Purpose, Traits
 from contracts.procedures import Procedure
+from contracts.registry.remits import RemitKind
 from contracts.vocabulary import Kind
 from services.registry.places.organisation.category import TASK, Category, list_groups
 from services.registry.places.organisation.department import Department
@@ -44,7 +45,8 @@ def revise_category(
 ) -> Category:
     """Return a category with the `stated` fields and traits; `known` are all categories so far.
 
-    A code with a new meaning keeps only its position and its task. Without `new_meaning`, the names decide.
+    `new_meaning` says whether the code now means something else; if it is None, the names decide. A code with
+    a new meaning keeps only its position and its task.
 
     Raises: UnclassifiableError.
     """
@@ -58,7 +60,7 @@ def revise_category(
         is_stated = any(name in stated for name in ("procedure", "flags", "resembles"))
         traits = _propose(new, stated) if is_stated else _infer_unstated(new, known)
     elif is_new_meaning(before, new, stated=new_meaning):
-        # With nothing but another name, its cases must not become known to more people.
+        # If only the name changes, the procedure stays, so that cases get no more readers.
         is_name_alone = new_meaning is None and not any(name in stated for name in TASK)
         procedure = {"procedure": before.traits.procedure} if is_name_alone else {}
         traits = replace(_propose(new, procedure | dict(stated)), meaning=before.traits.meaning + 1)
@@ -143,8 +145,8 @@ def add_consequences(
 ) -> dict[str, Category]:
     """Return the changed categories together with those that must change with them.
 
-    A purpose leaves its former category. What stood below a code with a new meaning is closed, unless the
-    same change has `named` it.
+    A purpose that one category gains is removed from the one that had it. The categories below a code with a
+    new meaning are closed, unless the same change has `named` them.
     """
     found = dict(changed)
     redefined = {code for code, each in changed.items() if has_new_meaning(known.get(code), each)}
@@ -164,6 +166,12 @@ def add_consequences(
     return found
 
 
+def _is_lost(kind: RemitKind, old: Category | None, new: Category) -> bool:
+    """Return whether a change takes a category from the local departments of a kind."""
+    has_new_traits = old is not None and old.traits != new.traits
+    return has_new_meaning(old, new) or (has_new_traits and not kind.may_lead(new.traits, new.urgency))
+
+
 def iter_trimmed_remits(
     departments: Iterable[Department], changed: Mapping[str, Category], known: Mapping[str, Category]
 ) -> Iterator[Department]:
@@ -171,16 +179,7 @@ def iter_trimmed_remits(
     for each in departments:
         if (remit := each.remit) is None:
             continue
-        lost = {
-            code
-            for code, new in changed.items()
-            if has_new_meaning(known.get(code), new)
-            or (
-                code in known
-                and known[code].traits != new.traits
-                and not remit.kind.may_lead(new.traits, new.urgency)
-            )
-        }
+        lost = {code for code, new in changed.items() if _is_lost(remit.kind, known.get(code), new)}
         if not lost.isdisjoint(remit.categories):
             kept = tuple(code for code in remit.categories if code not in lost)
             yield replace(each, remit=replace(remit, categories=kept))

@@ -43,7 +43,7 @@ class CodedRow(NamedTuple):
 
 
 def restore_codes(rows: Iterable[CodedRow], known: Mapping[str, Category]) -> dict[str, str]:
-    """Return what each code in the rows stands for: itself, or itself with a lost leading zero."""
+    """Map each code in the rows to the code that it means, restoring a leading zero that was lost."""
     rows = list(rows)
     names = {each.code: each.name for each in rows}
     written = {*names, *(each.parent for each in rows if each.parent)}
@@ -110,7 +110,9 @@ def build_category(
     on: date,
     known: Mapping[str, Category],
 ) -> Category:
-    """Return the category of a row, which states the `fields` of `read` and, where not None, the `traits`.
+    """Return the category that a row defines.
+
+    The row states those `fields` of the parsed category `read`, and the `traits` that are not None.
 
     Raises: UnclassifiableError.
     """

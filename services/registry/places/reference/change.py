@@ -120,7 +120,7 @@ def rebase[D: Definition](later: D, old: D | None, new: D, *, on: date) -> D:
             traits = msgspec.structs.replace(later.traits, meaning=new.traits.meaning + 1)
             merged = msgspec.structs.replace(later, traits=traits)
         elif has_new_meaning(old, new):
-            # It was planned for another matter.
+            # The scheduled change was for the code's earlier meaning, so it is dropped.
             merged = new
         else:
             merged = msgspec.structs.replace(merged, traits=_merge(later.traits, old.traits, new.traits))

@@ -33,7 +33,7 @@ class InvalidReference(Refusal):
 
 
 class InvalidRows(InvalidReference):
-    """The faults of a file. It reads as the first one; `more` has the others.
+    """A refusal for several faults of a file. It has the fields of the first; `more` has the others.
 
     `unchecked` is true if the search for faults stopped before the end of the file.
     """

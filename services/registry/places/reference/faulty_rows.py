@@ -48,7 +48,7 @@ def _load[T](table: Table, load: Callable[[Table], T]) -> T:
 
 
 def _leave_out(lines: list[Line], row: int) -> list[Line]:
-    """Return the lines without a row, and without those that name it as their parent, or their parent's."""
+    """Return the lines without one row, and without all rows below it in the tree."""
     codes = {each.text("code") for each in lines if each.number == row} - {None}
     while below := {each.text("code") for each in lines if each.text("parent") in codes} - codes - {None}:
         codes |= below

@@ -8,7 +8,7 @@ NOTHING = ReferenceOutcome(changed=0, communities=(), others=())
 
 
 class Loaded(NamedTuple):
-    """The changes of a file, and the parts of its outcome that do not follow from them."""
+    """The changes that a file makes, and the rest of its outcome, such as its unused columns."""
 
     changes: tuple[ReferenceChange, ...] = ()
     outcome: ReferenceOutcome = NOTHING

@@ -78,7 +78,7 @@ def publish_versions(
 def _build_category_event(
     category: Category, tree: Mapping[str, Category], since: date, uow: UnitOfWork
 ) -> CategoryDefined | None:
-    """Return a category's event. The other services know no groups, so one that becomes a group ends."""
+    """Return a category's event. Other services know no groups, so for them a new group has ended."""
     stored = uow.store(CategoryStore).get(category.code)
     if category.is_group and stored is not None and not stored.value.is_group:
         was = stored.value

@@ -189,7 +189,7 @@ def _is_bureau(department: Department) -> bool:
 
 
 def _split_off_communities(units: list[_Unit], known: Known) -> tuple[list[_Unit], list[UnitRow]]:
-    """Return the units that are no communities, and the lines of those that are.
+    """Separate the communities from the other units; return those units, and the communities' rows.
 
     A community's work goes to its own staff, so a department of its name would get none. The form of the name
     decides, because the communities may be imported later.
@@ -274,7 +274,7 @@ def _has_number(unit: _Unit, department: Department) -> bool:
 
 
 def _is_certain(unit: _Unit, department: Department) -> bool:
-    """Return whether the unit could not be told from the department, if it were added beside it."""
+    """Return whether a unit is surely this department: by its number, or by its name if it has none."""
     if unit.number is None:
         return compact(unit.name) == compact(department.name_zh)
     return _has_number(unit, department)
@@ -384,7 +384,12 @@ def _add_remit(
 def _describe(
     unit: _Unit, old: Department | None, new: Department, departments: Mapping[str, Department]
 ) -> UnitRow:
-    verdict = UnitVerdict.NEW if old is None else UnitVerdict.UNCHANGED if old == new else UnitVerdict.SAME
+    if old is None:
+        verdict = UnitVerdict.NEW
+    elif old == new:
+        verdict = UnitVerdict.UNCHANGED
+    else:
+        verdict = UnitVerdict.SAME
     row = replace(unit.to_row(verdict), name_zh=new.name_zh, number=new.number, same_as=old and old.name_zh)
     if old is not None and _is_bureau(old) and not _is_certain(unit, old):
         row = replace(row, guessed=old.code)

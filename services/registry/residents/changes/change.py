@@ -11,7 +11,7 @@ class Situation(msgspec.Struct, frozen=True):
 
     is_dead: bool
     home: Whereabouts | None
-    # It is what the undoing of a move has left.
+    # True if this situation results from undoing a move.
     is_restored: bool = False
 
     @property

@@ -49,12 +49,8 @@ def add_elector(message: AddElector, uow: UnitOfWork) -> RulingReceipt:
     check_addition(grounds, birthday=stated.birthday, roll_day=day)
     person_id = _find_on_register(stated, uow) or _register(stated, uow)
     _check_no_ruling(person_id, committee, uow)
-    if (
-        person_id
-        in load_election_electorate(
-            uow.connection, committee.election_id, committee.community, day=day
-        ).adults
-    ):
+    electorate = load_election_electorate(uow.connection, committee.election_id, committee.community, day=day)
+    if person_id in electorate.adults:
         raise Conflict("this person lives in the community and needs no addition", field="name")
     _check_on_no_other_roll(person_id, committee, uow)
     return _save_ruling(message, person_id, grounds, committee=committee, by=by, uow=uow)

@@ -39,9 +39,9 @@ def question_living_alone(rows: list[Newcomer], register: Register, faults: Faul
 
 
 def question_phones(rows: list[Newcomer], register: Register, faults: Faults, *, correct: bool) -> None:
-    """Remove the unconfirmed new phones of a file that gives many residents somebody else's phone.
+    """Ask about a file's new phones if it gives many residents somebody else's; drop the unconfirmed.
 
-    In a column that has slipped, the phones that nobody holds yet are in the wrong rows too.
+    The column has then probably slipped, so that even the phones that nobody has yet are in the wrong rows.
     """
     holders = defaultdict[str | None, list[RegisteredPerson]](list)
     for known in iter_yielding(register.list_residents()):
@@ -57,8 +57,9 @@ def question_phones(rows: list[Newcomer], register: Register, faults: Faults, *,
     known_rows = {at: found for at, found in differing.items() if found is not None}
     taken = [at for at, found in known_rows.items() if _is_taken(found, holders[rows[at].person.phone])]
     if len(taken) < _MANY or len(taken) * _ONE_IN < len(known_rows):
-        for at in taken if correct else ():
-            faults.warn(rows[at].row, "phone", "phone_taken")
+        if correct:
+            for at in taken:
+                faults.warn(rows[at].row, "phone", "phone_taken")
         return
     for at, found in differing.items():
         is_written = correct or found is None or found.household is None
@@ -67,7 +68,7 @@ def question_phones(rows: list[Newcomer], register: Register, faults: Faults, *,
 
 
 def _is_taken(found: RegisteredPerson, holders: Sequence[RegisteredPerson]) -> bool:
-    """Return whether a phone is another resident's, other than a family's for a member who has none."""
+    """Return whether a phone belongs to somebody else. A member without one may get the family's."""
     is_of_family = any(each.household == found.household for each in holders)
     return bool(holders) and (found.person.phone is not None or not is_of_family)
 

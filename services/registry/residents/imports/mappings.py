@@ -31,7 +31,8 @@ def save_column_mapping(
 ) -> None:
     """Save the mapping of an imported file's unusual headings for the next import.
 
-    Swapped columns are a mistake of one file, and are not remembered. Nor is what a program chooses.
+    Two swapped columns are not remembered, since they are a mistake in one file. Neither is a mapping that a
+    program has sent.
     """
     overrides = {
         field: heading

@@ -41,15 +41,12 @@ def find_misplaced_columns(table: Table) -> tuple[MisplacedColumn, ...]:
     """Return the columns of a roster whose cells mostly look like those of another field."""
     sample = table.lines[:: len(table.lines) // _SAMPLE + 1]
     headings = {each.name: each.heading for each in reversed(table.columns)}
-    return tuple(
-        MisplacedColumn(heading=headings[field], field=field, looks_like=other)
-        for field in ("name", *_SHAPES)
-        if (
-            other := _find_other_shape(
-                field, [compact(text) for line in sample if (text := line.text(field))]
-            )
-        )
-    )
+    misplaced = []
+    for field in ("name", *_SHAPES):
+        texts = [compact(text) for line in sample if (text := line.text(field))]
+        if other := _find_other_shape(field, texts):
+            misplaced.append(MisplacedColumn(heading=headings[field], field=field, looks_like=other))
+    return tuple(misplaced)
 
 
 def _find_other_shape(field: str, texts: Sequence[str]) -> str | None:
@@ -88,7 +85,7 @@ def question_columns(lines: Iterable[Line], table: Table, faults: Faults) -> Ite
 
 
 def find_needed_field(table: Table, faults: Sequence[RowFault]) -> str | None:
-    """Return the field for lack of which every row fails, if a column that is not understood may hold it."""
+    """Return the missing field that makes every row fail, if an unrecognised column may hold it."""
     roles = {get_column_role(each) for each in table.columns}
     if None not in roles or len({each.row for each in faults}) < len(table.lines):
         return None

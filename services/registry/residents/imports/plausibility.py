@@ -30,7 +30,7 @@ _NUMBER = re.compile(r"[-\d./年月日Xx]{6,}")
 
 
 def question_struck_cells(lines: Iterable[Line], faults: Faults) -> Iterator[Line]:
-    """Yield the rows without their struck optional cells. Any other struck cell puts its row in doubt."""
+    """Yield the rows without their crossed-out optional cells; ask about a row with any other such cell."""
     for line in lines:
         left_out: set[str] = set()
         if not line.struck <= _OPTIONAL:
@@ -45,7 +45,7 @@ def question_struck_cells(lines: Iterable[Line], faults: Faults) -> Iterator[Lin
 
 
 def question_care_needs(lines: Iterable[Line], columns: Sequence[Column], faults: Faults) -> Iterator[Line]:
-    """Yield the rows without the care needs that are merged over several people, or struck in a remark."""
+    """Yield the rows without unconfirmed care needs from merged cells or from crossed-out remarks."""
     roles = {each.position: role for each in columns if (role := get_column_role(each))}
     for line in lines:
         kept = line
@@ -57,9 +57,8 @@ def question_care_needs(lines: Iterable[Line], columns: Sequence[Column], faults
                 if stated.keys() & CARE_NEEDS and not faults.confirm(line.number, column, code):
                     kept = kept._replace(row=[*kept.row[:at], Cell(rest), *kept.row[at + 1 :]])
             elif column and is_merged and _states_care_need(line, column):
-                kept = (
-                    kept if faults.confirm(line.number, column, "care_merged") else _without(kept, {column})
-                )
+                is_confirmed = faults.confirm(line.number, column, "care_merged")
+                kept = kept if is_confirmed else _without(kept, {column})
         yield kept
 
 
@@ -71,7 +70,7 @@ def _states_care_need(line: Line, column: str) -> bool:
 
 
 def find_stand_in_birthdays(lines: Sequence[Line]) -> set[date]:
-    """Return the first days of a year that too many rows without an identity number give as a birthday."""
+    """Return the placeholder birthdays: each 1 January that too many rows without an id number have."""
     days = Counter(_read_birthday(line) for line in lines if "id_number" not in line.cells)
     many = max(_MANY, len(lines) // _ONE_IN)
     return {

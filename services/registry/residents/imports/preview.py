@@ -139,7 +139,7 @@ def collect_rows(
 
 
 def list_shown_facts(plan: Plan) -> list[UUID]:
-    """Return the persons of whom a preview shows a fact on record, because the file replaces it."""
+    """Return the persons whose stored facts a preview reveals, because the file replaces them."""
     on_record = {each.person.person_id: each.person.facts for each in plan.matches.values() if each}
     return [
         person.person_id
@@ -175,7 +175,12 @@ class _Describer:
             return self._describe_person(self._people[line.number])
         values = {name: line.text(name) for name in _OF_A_LINE} | {"home": _write_address(line)}
         deed = None if is_faulty else self._deeds.get(line.number)
-        outcome = RowOutcome.FAULTY if is_faulty else RowOutcome.NEW if deed else RowOutcome.KNOWN
+        if is_faulty:
+            outcome = RowOutcome.FAULTY
+        elif deed:
+            outcome = RowOutcome.NEW
+        else:
+            outcome = RowOutcome.KNOWN
         changes: tuple[FieldChange, ...] = ()
         if deed is not None:
             values["home"] = self._homes.get(deed.place, values["home"])

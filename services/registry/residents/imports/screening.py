@@ -96,9 +96,9 @@ def list_phones(text: str) -> list[str]:
 def _choose_phone(
     row: int, phones: list[str], cells: dict[str, Cell], faults: Faults, *, takes_contacts: bool
 ) -> None:
-    """Keep the phone that is said to be the person's own, and the next one as the emergency number.
+    """Of several phones in a cell, keep the chosen one, and use the next as the emergency number.
 
-    A warning keeps the row in the result file if any number finds no place.
+    If any number is left over, the row gets a warning, and so stays in the result file.
     """
     answer = faults.ask(row, "phone", "two_phones")
     if answer in {ImportAnswer.FIRST, ImportAnswer.SECOND}:

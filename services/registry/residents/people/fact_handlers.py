@@ -76,7 +76,7 @@ def change_facts(person_id: UUID, uow: UnitOfWork, **changes: object) -> None:
 
 
 def keep_survivors_alone(deleted: DeletedPerson, uow: UnitOfWork) -> None:
-    """Store that those whom a person has left behind live alone, before the deletion removes the evidence."""
+    """Store `lives_alone` for those whom a person has left alone, since the deletion removes that history."""
     for survivor in find_left_alone_by(uow.connection, deleted.person_id):
         change_facts(survivor, uow, lives_alone=True)
 

@@ -61,7 +61,7 @@ def load_current_facts(connection: Connection, person: Person) -> PersonFacts:
 
 
 def set_not_alone(connection: Connection, person_id: UUID, *, is_denied: bool) -> None:
-    """Record whether somebody has said that a person does not live alone, whoever has left so far."""
+    """Record, or clear, that a person does not live alone despite the departures so far."""
     connection.execute(
         sa.update(residences)
         .where(_own.person_id == person_id, _own.valid_to.is_(None))

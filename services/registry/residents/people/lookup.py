@@ -100,8 +100,8 @@ def _find_reach(connection: Connection, principal: Principal, chosen: str | None
     if principal.has(Role.DISPATCHER, Role.INSPECTOR):
         is_community = chosen is not None and reads.find_place_community(connection, chosen) == chosen
         places = (chosen,) if chosen and is_community else ()
-        # Community by community, they could locate anybody. And the log, which the community reads, would
-        # show it whom the centre has looked up after a complaint.
+        # They find no residents: by trying each community they could locate anybody, and a community
+        # would see in its access log whom the centre has looked up after a complaint.
         return _Reach(places, chosen, sees_names=False, finds_residents=False)
     if principal.has(Role.GRID_WORKER):
         return _Reach(principal.grids, None, sees_names=True)

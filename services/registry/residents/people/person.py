@@ -152,7 +152,7 @@ def move(resident: Resident, *, to: str | None, relation: Relation, on: date, to
 
 
 def end_residence(residence: Residence, on: date) -> Residence:
-    """Return a residence that ends on a day, or on the next if that was its first."""
+    """Return a residence that ends on a day, but lasts at least one day."""
     return msgspec.structs.replace(residence, valid_to=max(on, residence.valid_from + timedelta(days=1)))
 
 

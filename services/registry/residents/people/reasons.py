@@ -45,7 +45,7 @@ _STOCK = (
 
 
 def split_stock_reason(reason: str) -> Name | UnsetType:
-    """Return each language of a reason that the product has logged; nothing for any other."""
+    """Split one of the product's own reasons into Chinese and English; UNSET for any other reason."""
     if reason not in _STOCK:
         return UNSET
     chinese, english = reason.split(" ", 1)

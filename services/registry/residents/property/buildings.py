@@ -100,7 +100,7 @@ def mark_flats(buildings: Mapping[str, str], uow: UnitOfWork, *, is_vacant: bool
 
 
 def restore_mark(building: str, flat: str, day: date | None, uow: UnitOfWork) -> None:
-    """Give a flat back its mark as empty of an earlier day; with None, remove its mark."""
+    """Mark a flat as empty since `day`, or remove its mark if `day` is None."""
     record = _lock_record(building, uow)
     others = {code: each for code, each in record.vacant.items() if code != flat}
     _save_record(replace(record, vacant=others if day is None else others | {flat: day}), uow)

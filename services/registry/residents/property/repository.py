@@ -113,7 +113,7 @@ class Ownerships(Journal[Ownership]):
 
 
 class RemovedOwnerships(Journal[Ownership]):
-    """Ownerships that never were, removed before others are written."""
+    """Ownerships that were entered by mistake. They are deleted before others are written."""
 
     flush_order: ClassVar[int] = 7
 

@@ -38,7 +38,7 @@ WHERE p.person_id = ANY(:ids) ORDER BY r.household, p.person_id
 
 
 def find_adults(database: Database, principal: Principal, query: FindAdults) -> tuple[AdultResident, ...]:
-    """Return which of the given persons are on the community's roll of adults today, and keep them.
+    """Return those of the persons who are adults of the community today, and protect them from removal.
 
     Raises: Forbidden.
     """

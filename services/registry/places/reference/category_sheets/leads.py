@@ -18,11 +18,10 @@ _SEVERAL = re.compile(r"[、,;/]")
 def find_leads(
     entries: Iterable[Entry], departments: Collection[Department], chosen: Mapping[str, str]
 ) -> tuple[dict[Entry, str], dict[Entry, str]]:
-    """Return the leads that entries name, and what they have typed where that is no lead on record.
+    """Return the lead of each entry, and the typed text of each entry whose lead is unknown.
 
-    Of several in a cell, the first leads. A unit of one street stands for the street office of the place,
-    and one community for the community of the place.
-    `chosen` has the operator's answers for what is not on record.
+    Of several names in a cell, the first is the lead. Any street office stands for the office of the case's
+    street, and any community for the case's community. `chosen` has the operator's choices for unknown names.
     """
     active = [each for each in departments if not each.removed]
 

@@ -22,7 +22,7 @@ _PRIVATE = re.compile(
 
 
 def guess_procedure(names: Sequence[str]) -> Procedure:
-    """Return a procedure with few readers if the names of a category's groups, and then its own, show one."""
+    """Guess a category's procedure from its `names`: those of its groups, followed by its own."""
     if any(map(_COMPLAINT.search, names)):
         return Procedure.COMPLAINT
     # A top group such as 信访维稳 holds all sorts of things.

@@ -25,8 +25,8 @@ def assign_codes(entries: Sequence[Entry], known: Mapping[str, Category]) -> Non
             if each.number is None:
                 code = by_name.get((each.parent.code if each.parent else None, each.name))
                 code = None if code in numbers else code
-            elif is_local or each.number in taken or _is_on_record(each, _join(each), known):
-                code = _join(each)
+            elif is_local or each.number in taken or _is_on_record(each, _join_with_parent_code(each), known):
+                code = _join_with_parent_code(each)
             else:
                 code = each.number
             if code is None or code in taken or len(code) > _MAX_LENGTH:
@@ -44,7 +44,9 @@ def _is_numbered_within_groups(
     numbered = [each for each in level if each.number and each.parent]
     counts = Counter(each.number for each in numbered)
     repeated = sum(
-        counts[each.number] > 1 or each.number in taken or _is_on_record(each, _join(each), known)
+        counts[each.number] > 1
+        or each.number in taken
+        or _is_on_record(each, _join_with_parent_code(each), known)
         for each in numbered
     )
     is_plain = any(
@@ -54,7 +56,7 @@ def _is_numbered_within_groups(
     return repeated > _LOCAL_SHARE * len(numbered) and not is_plain
 
 
-def _join(entry: Entry) -> str:
+def _join_with_parent_code(entry: Entry) -> str:
     return f"{entry.parent.code}-{entry.number}" if entry.parent else entry.number or ""
 
 

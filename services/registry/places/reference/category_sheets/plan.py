@@ -81,18 +81,25 @@ def plan_sheet(
     ]
     preview = CategoryPreview(
         items=tuple(
-            _show(each, proposals[each.code], listed[each.code], known.get(each.code)) for each in entries
+            _build_listed_view(each, proposals[each.code], listed[each.code], known.get(each.code))
+            for each in entries
         ),
         purposes=tuple(_iter_holders(listed, others, known)),
         applications=tuple(
-            _name(models[each.traits.resembles])
+            _build_named_view(models[each.traits.resembles])
             for each in known.values()
             if each.traits.procedure is Procedure.APPLICATION and each.traits.resembles in models
             if each.valid_to is None and not each.traits.purposes and replacing.is_built_in(each, standard)
         ),
-        closed=tuple(_name(each) for each in built_in if each.valid_to and _was_open(each, known)),
-        kept=tuple(_name(each, others.moved_from.get(each.code)) for each in built_in if not each.valid_to),
-        standard=tuple(map(_name, models.values())),
+        closed=tuple(
+            _build_named_view(each) for each in built_in if each.valid_to and _was_open(each, known)
+        ),
+        kept=tuple(
+            _build_named_view(each, others.moved_from.get(each.code))
+            for each in built_in
+            if not each.valid_to
+        ),
+        standard=tuple(map(_build_named_view, models.values())),
         unknown_leads=tuple(dict.fromkeys(unknown.values())),
     )
     return Plan(
@@ -101,13 +108,16 @@ def plan_sheet(
 
 
 def _is_whole(entries: Sequence[Entry], proposals: Mapping[str, Proposal]) -> bool:
+    """Return whether a sheet seems to be a district's complete list, rather than a few additions."""
     leaves = [each for each in entries if not each.is_group]
     new = [each for each in leaves if proposals[each.code].is_new]
     groups = {each.parent for each in new}
     return len(new) >= max(_WHOLE_CATEGORIES, len(leaves) / 2) and len(groups) >= _WHOLE_GROUPS
 
 
-def _show(entry: Entry, proposal: Proposal, category: Category, before: Category | None) -> ListedCategory:
+def _build_listed_view(
+    entry: Entry, proposal: Proposal, category: Category, before: Category | None
+) -> ListedCategory:
     if before is None:
         state = ListedState.NEW
     elif proposal.is_new:
@@ -154,7 +164,7 @@ def _iter_holders(
             code=holder.code,
             name_zh=holder.name_zh,
             lead=_get_lead(holder),
-            fallback=_name(before) if before and is_outside else None,
+            fallback=_build_named_view(before) if before and is_outside else None,
         )
 
 
@@ -166,7 +176,7 @@ def _get_lead(category: Category) -> str | None:
     return STREET_OFFICE if category.street_leads else category.department
 
 
-def _name(category: Category, moved_from: str | None = None) -> NamedCategory:
+def _build_named_view(category: Category, moved_from: str | None = None) -> NamedCategory:
     return NamedCategory(
         code=category.code, name_zh=category.name_zh, name_en=category.name_en, moved_from=moved_from
     )

@@ -97,8 +97,11 @@ class Proposer:
         stated = self._list_stated(entry)
         given = self._list_chosen(entry) | stated
         category = _set_handling(entry, self._fill(entry, category, given))
-        closed = {*stated, *(("publishable",) if names.is_private(_list_names(entry)) else ())}
-        closed |= set() if category.traits.procedure is Procedure.REPAIR else {"personal"}
+        closed = set(stated)
+        if names.is_private(_list_names(entry)):
+            closed.add("publishable")
+        if category.traits.procedure is not Procedure.REPAIR:
+            closed.add("personal")
         return Proposal(category, is_new, tuple(each for each in _FIELDS if each not in closed), tuple(given))
 
     def _choose_name(self, entry: Entry, before: Category | None) -> str:
@@ -144,7 +147,7 @@ class Proposer:
         old, is_fresh = category.traits, category.is_group
         like = self._setting.standard.get(given.get("resembles", old.resembles) or "")
         procedure = names.guess_procedure(_list_names(entry)) if is_fresh else old.procedure
-        # A likeness never opens a complaint about staff; that takes a choice of the procedure.
+        # A complaint about staff stays one whatever it resembles, unless a procedure is chosen.
         if like and like.code != old.resembles and procedure is not Procedure.COMPLAINT:
             procedure = like.traits.procedure
         procedure = given.get("procedure", procedure)
@@ -182,7 +185,8 @@ def _set_publishable(entry: Entry, category: Category, chosen: bool | None, *, i
     traits = category.traits
     flags = set(traits.flags)
     if names.is_private(_list_names(entry)):
-        flags -= {Flag.PUBLISHABLE, Flag.OUTAGE} if is_revised else set()
+        if is_revised:
+            flags -= {Flag.PUBLISHABLE, Flag.OUTAGE}
     elif chosen and traits.procedure is Procedure.REPAIR:
         flags.add(Flag.PUBLISHABLE)
     if chosen is False:

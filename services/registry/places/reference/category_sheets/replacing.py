@@ -58,7 +58,10 @@ def choose_holders(listed: Mapping[str, Proposal], chosen: Mapping[Purpose, str]
 def give_purposes(
     proposal: Proposal, holders: Mapping[Purpose, str], standard: Mapping[str, Category]
 ) -> Category:
-    """Return a listed category with its purposes. A rescue is urgent, and has the limit of one by default."""
+    """Return a listed category with its purposes.
+
+    A rescue is made urgent. Unless the sheet states its limit, it gets that of the standard rescue.
+    """
     category = proposal.category
     purposes = tuple(each for each in Purpose if holders.get(each) == category.code)
     rescue = next((each for each in purposes if each in _URGENT), None)
@@ -107,7 +110,7 @@ def plan_others(
     closing: Collection[str],
     on: date,
 ) -> Others:
-    """Return what becomes of the other categories. Those in `closing` end, and the groups that they empty."""
+    """Return the categories outside the sheet. Those in `closing` end, as do groups that become empty."""
     taken = {purpose for each in listed.values() for purpose in each.traits.purposes}
     displaced = {
         code
@@ -142,7 +145,7 @@ def plan_others(
 def gather(
     others: Others, listed: Mapping[str, Category], standard: Mapping[str, Category], *, on: date
 ) -> Others:
-    """Return the other categories with the built-in groups that stay below one group."""
+    """Move the remaining built-in groups under the one group `OTHER_MATTERS`."""
     found = others.categories
     everything = [*found.values(), *listed.values()]
     # A group with groups in it has no level to spare, and one with listed categories is the district's own.

@@ -125,7 +125,7 @@ class ImportRecord(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Undo(msgspec.Struct, frozen=True, kw_only=True):
-    """A request to undo an import. `removed` are the ids by which the access log knows whom it removed."""
+    """A request to undo an import. `removed` are the ids of the removed persons, for the access log."""
 
     undo_id: UUID
     import_id: UUID

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, field
 from datetime import date
+from typing import Any
 from uuid import UUID
 
 import msgspec
@@ -130,7 +131,7 @@ def _plan_units(connection: Connection, plan: UndoPlan, on_rolls: Collection[UUI
 def _load_standings(
     connection: Connection, plan: UndoPlan, record: ImportRecord, on_rolls: Collection[UUID], own: set[str]
 ) -> None:
-    """Load how each person of the import stands today."""
+    """Load the present record of each person of the import, and what has happened to them since."""
     written = {e.content.person_id: e.content for e in plan.entries if isinstance(e.content, PersonWritten)}
     since, plan.persons = record.imported_at, written
     present = {
@@ -190,7 +191,7 @@ def _find_taken_numbers(connection: Connection, written: Collection[PersonWritte
 
 
 def _avoid_second_heads(connection: Connection, plan: UndoPlan) -> None:
-    """Leave the residence of each former head as it is, if their household has another head who stays."""
+    """Do not restore a former head's residence if the household has another head who stays."""
     returning = {
         key: home.household
         for key, each in plan.persons.items()
@@ -201,9 +202,8 @@ def _avoid_second_heads(connection: Connection, plan: UndoPlan) -> None:
 
     def stays(head: UUID | None) -> bool:
         reversal = plan.reversals.get(head) if head else None
-        return head is not None and (
-            reversal is None or not (reversal.person is None or reversal.restores_home)
-        )
+        leaves = reversal is not None and (reversal.person is None or reversal.restores_home)
+        return head is not None and not leaves
 
     # Whoever stays in place may be in the way of the next.
     while blocked := [key for key, home in returning.items() if stays(heads.get(home))]:
@@ -227,13 +227,18 @@ def _plan_places(connection: Connection, plan: UndoPlan) -> None:
     )
     places = {row.code: row for row in select_for(connection, _PLACES, names)}
     staying = [code for code, row in places.items() if code in used or names.get(code) != row.name_zh]
-    while staying:
-        if row := places.pop(staying.pop(), None):
-            staying.append(row.parent)
+    for code in staying:
+        _remove_with_ancestors(places, code)
     plan.places = {code: Tier(row.tier) for code, row in places.items()}
     for entry_id, each in written.items():
         if not each.names.keys() <= places.keys():
             plan.kept[entry_id] = KeptReason.IN_USE
+
+
+def _remove_with_ancestors(places: dict[str, sa.Row[Any]], code: str) -> None:
+    """Remove a place and the places above it from `places`."""
+    while row := places.pop(code, None):
+        code = row.parent
 
 
 def _find_occupied(connection: Connection, plan: UndoPlan, codes: Collection[str]) -> set[str]:
@@ -250,7 +255,7 @@ def _find_occupied(connection: Connection, plan: UndoPlan, codes: Collection[str
 
 
 def _plan_vacancies(connection: Connection, plan: UndoPlan) -> set[str]:
-    """Choose the marks to put back; return the flats and buildings about which something stays noted."""
+    """Choose the marks of empty flats to restore; return the flats and buildings that keep a record."""
     ids = {make_blank_record(code).record_id for code in {each.building for each in plan.entries}}
     records = BuildingRecords.find(connection, ids).values()
     marks: dict[str, date | None] = {flat: day for each in records for flat, day in each.vacant.items()}

@@ -93,9 +93,8 @@ def list_imports(database: Database, principal: Principal, query: ListImports) -
 
 def _build_preview(connection: Connection, plan: UndoPlan) -> UndoPreview:
     kept = [each for each in plan.entries if each.entry_id in plan.kept]
-    kept = sorted(kept, key=lambda each: (each.person_id is None, each.content.place, each.entry_id))[
-        :MAX_KEPT
-    ]
+    kept.sort(key=lambda each: (each.person_id is None, each.content.place, each.entry_id))
+    kept = kept[:MAX_KEPT]
     rows = repository.select_for(connection, _ADDRESSES, {each.content.place for each in kept})
     addresses = {row[0]: join_names(row[1]) or "" for row in rows}
     return UndoPreview(
@@ -105,7 +104,7 @@ def _build_preview(connection: Connection, plan: UndoPlan) -> UndoPreview:
 
 
 def _withhold(preview: UndoPreview, *, is_own: bool) -> UndoPreview:
-    """Return the preview for an operator, who learns neither who is cared for nor others' files' names."""
+    """Return an operator's preview: it hides who is visited, and the names in other people's imports."""
     kept = (
         msgspec.structs.replace(
             each,

@@ -73,9 +73,10 @@ def reverse(written: PersonWritten, now: Standing) -> Reversal:
 
 
 def _reverse_addition(written: PersonWritten, now: Standing) -> Reversal:
-    """Remove a person, or else take back the phone and the facts that the import gave them.
+    """Remove a person whom the import added; if they must stay, remove their imported phone and facts.
 
-    A later file cannot empty these, and the phone may be a stranger's, whose sign-in must not protect it.
+    A later file cannot empty those fields, and the phone may be a stranger's. It goes even if somebody has
+    signed in with it.
     """
     reason = now.use or now.home_use
     if now.home != written.home_after:
