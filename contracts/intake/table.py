@@ -17,7 +17,6 @@ _Work = Annotated[
     one_of("reported", "closed", "open", "late"),
     described("The cases behind this number of `GET /figures/workload`, from `since` until `until`."),
 ]
-_Scope = Annotated[str, one_of("district", "street", "community", "department", "category", "grid", "unit")]
 _Label = Annotated[str, limited(maxLength=64)]
 _Sort = Annotated[str, one_of("reported", "due", "department", "place", "category", "step")]
 
