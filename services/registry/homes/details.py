@@ -32,7 +32,6 @@ from services.registry.care.rounds.cards import list_worker_names
 from services.registry.care.rounds.history import find_last_visits
 from services.registry.care.rounds.models import commitments
 from services.registry.care.rounds.repository import EVERYBODY_HAS_LEFT, Commitments
-from services.registry.care.rounds.residents import compute_age
 from services.registry.care.rounds.watch_participants import list_neighbours
 from services.registry.history_scope import HistoryScope
 from services.registry.homes.history import build_scope
@@ -44,6 +43,7 @@ from services.registry.residents.people.left_alone import find_left_alone
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.queries import build_person_view
 from services.registry.residents.people.repository import PersonStore
+from services.registry.residents.people.selection import compute_age
 from services.registry.residents.property.buildings import load_building_facts
 
 _row = commitments.c

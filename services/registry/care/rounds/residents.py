@@ -19,6 +19,7 @@ from services.registry.care.rounds.lookups import find_home
 from services.registry.residents.people import masking, models
 from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore
+from services.registry.residents.people.selection import compute_age
 
 _residence, _person = models.residences.c, models.persons.c
 _LIVING = sa.select(_residence.person_id, _residence.household, _residence.relation).where(
@@ -89,11 +90,6 @@ def _build_view(person: Person, today: date, *, with_name: bool = False) -> Dwel
     age = compute_age(person.birthday, person.died_on or today)
     name = person.name if with_name else masking.mask_name(person.name)
     return Dweller(person_id=person.person_id, name=name, age=age)
-
-
-def compute_age(born: date, today: date) -> int:
-    """Return an age in whole years."""
-    return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
 
 
 def log_access(

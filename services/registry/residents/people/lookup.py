@@ -19,7 +19,7 @@ from chassis.processing.queries import answer_in_context
 from chassis.refusal import Forbidden
 from contracts.registry.events import Tier
 from contracts.registry.queries.search import SearchRegister
-from contracts.registry.views.people import HomeView
+from contracts.registry.views.people import UNKNOWN_BIRTHDAY, HomeView
 from contracts.registry.views.search import FoundResident, RegisterMatches
 from contracts.search import SearchGroup
 from contracts.vocabulary import Name, Role
@@ -29,6 +29,7 @@ from services.registry.residents.people import masking, reads
 from services.registry.residents.people.homes import list_matching_homes
 from services.registry.residents.people.matches import NUMBER, Matches, find_by_name, find_by_name_and_number
 from services.registry.residents.people.sealed import decrypt_column
+from services.registry.residents.people.selection import compute_age
 from services.registry.residents.people.settings import get_person_settings
 
 REASON = "查找居民 looking up a resident"
@@ -167,10 +168,11 @@ def _build_residents(
     def build(row: Any) -> FoundResident:
         name = decrypt_column(row["name"], row["person_id"], "name", vault)
         is_shown = reach.sees_names or fold_name(name) == fold_name(NUMBER.sub("", typed))
+        has_age = row["died_on"] is None and row["birthday"] != UNKNOWN_BIRTHDAY
         return FoundResident(
             person_id=row["person_id"],
             name=name if is_shown else masking.mask_name(name),
-            age=None if row["died_on"] else _compute_age(row["birthday"], today),
+            age=compute_age(row["birthday"], today) if has_age else None,
             phone=masking.mask_phone(decrypt_column(row["phone"], row["person_id"], "phone", vault)),
             household=row["household"],
             home=names.get(row["household"]),
@@ -178,13 +180,6 @@ def _build_residents(
         )
 
     return tuple(map(build, rows))
-
-
-def _compute_age(born: date, today: date) -> int | None:
-    """Return an age; None for an owner whose birthday is not known, which is stored as the year 1."""
-    if born.year == date.min.year:
-        return None
-    return today.year - born.year - ((today.month, today.day) < (born.month, born.day))
 
 
 def log_lookup(connection: Connection, principal: Principal, person_ids: list[UUID]) -> None:
