@@ -223,7 +223,8 @@ def _build_inbox_channels() -> Iterable[tuple[str, Document]]:
 
 
 def _build_live_channels() -> Iterable[tuple[str, Document]]:
-    queue, messages = naming.LIVE_QUEUE, _filter_messages(topology.LIVE_STREAMS)
+    queue = naming.LIVE_QUEUE
+    messages = _filter_messages(topology.LIVE_STREAMS)
     yield (
         "live",
         _build_channel(
@@ -234,7 +235,8 @@ def _build_live_channels() -> Iterable[tuple[str, Document]]:
 
 def _build_department_channels() -> Iterable[tuple[str, Document]]:
     code = {"department": {"description": "Code of the department.", "examples": [DEPARTMENT_EXAMPLE]}}
-    queue, replies = naming.name_department_queue("{department}"), naming.name_reply_queue("{department}")
+    queue = naming.name_department_queue("{department}")
+    replies = naming.name_reply_queue("{department}")
     to, back = department.TO_DEPARTMENT, department.FROM_DEPARTMENT
     yield (
         "departments",

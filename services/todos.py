@@ -143,10 +143,8 @@ def _build_statements(
     also = sa.func.array_agg(found.c.kind).over(
         partition_by=found.c.key.collate("C"), order_by=_get_precedence(found), rows=(None, None)
     )
-    keys, whole = (
-        _select_each_once(found, found.c.key, found.c.kind),
-        _select_each_once(found, *found.c, also.label("also")),
-    )
+    keys = _select_each_once(found, found.c.key, found.c.kind)
+    whole = _select_each_once(found, *found.c, also.label("also"))
     return _Statements(
         counts=sa.select(_select_groups(keys), sa.null()),
         page=sa.select(_select_groups(whole), _select_page(whole)),
@@ -168,7 +166,8 @@ def _get_precedence(found: sa.Subquery) -> Expression:
 
 def _select_each_once(found: sa.Subquery, *columns: Expression) -> sa.CTE:
     """Select each matter under its first kind, with its earliest due time in that kind."""
-    key, late = found.c.key.collate("C"), (found.c.due_at < NOW).is_(sa.true())
+    key = found.c.key.collate("C")
+    late = (found.c.due_at < NOW).is_(sa.true())
     query = sa.select(*columns, late.label("late")).ext(distinct_on(key))
     return query.order_by(key, _get_precedence(found), found.c.due_at, found.c.since).cte("once")
 

@@ -144,7 +144,8 @@ def is_not_hidden_from(
 
     `Visibility.sees` and `Restriction.excludes` have the same rule in Python.
     """
-    own, department = visibility.narrow_to(_SEES_HIDDEN), visibility.department
+    own = visibility.narrow_to(_SEES_HIDDEN)
+    department = visibility.department
     as_hotline = is_call if own.calls else sa.false()
     as_staff = sa.true() if own.district else as_hotline
     is_accused = sa.or_(

@@ -31,7 +31,8 @@ def save_assignment(event: CategoryDefined, uow: UnitOfWork) -> None:
 
 def save_department(event: DepartmentDefined, uow: UnitOfWork) -> None:
     """Save a department."""
-    removed, browser_only = event.removed is True, event.browser_only is True
+    removed = event.removed is True
+    browser_only = event.browser_only is True
     remit = event.remit or None
     supervisor = remit.supervisor if remit and remit.kind is RemitKind.PROPERTY else None
     streets = remit.places if remit and remit.kind is RemitKind.STREET else ()

@@ -81,7 +81,8 @@ class Responsibilities(Store[str, Matrix]):
 
 def select_categories_in(group: str) -> sa.Select[tuple[str]]:
     """Select the categories that their latest assignment puts below a group of any level."""
-    own, later = responsibility, responsibility.alias("later")
+    own = responsibility
+    later = responsibility.alias("later")
     is_replaced = sa.exists().where(later.c.category == own.c.category, later.c.valid_from > own.c.valid_from)
     return sa.select(own.c.category).where(own.c.groups.has_key(group), ~is_replaced)
 

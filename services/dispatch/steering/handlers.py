@@ -90,10 +90,8 @@ def track_staff_unit(event: AccountOpened, uow: UnitOfWork) -> None:
 def add_note(command: commands.AddOrderNote, uow: UnitOfWork) -> OrderReceipt:
     """内部备注: add a department's note; the order does not change."""
     order, department = require_party(uow.store(Orders).get(command.order_id), uow.principal)
-    text, unit = (
-        fit_text(command.text, "text", 1, commands.MAX_TEXT_LENGTH),
-        get_working_unit(order, department),
-    )
+    text = fit_text(command.text, "text", 1, commands.MAX_TEXT_LENGTH)
+    unit = get_working_unit(order, department)
     uow.store(Notes).append(
         Note(command.command_id, order.case_id, unit, uow.now, uow.principal.account, text)
     )

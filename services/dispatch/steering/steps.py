@@ -150,7 +150,8 @@ def is_at_centre(order: WorkOrder) -> bool:
 
 def supervise(order: WorkOrder, supervision: Supervision, *, now: datetime) -> StepOutcome:
     """督办: tell an order's departments of the instruction."""
-    changed, due_on = _change_parts(order), supervision.due_on
+    changed = _change_parts(order)
+    due_on = supervision.due_on
     return StepOutcome(
         changed,
         build_events(
@@ -172,7 +173,8 @@ def supervise(order: WorkOrder, supervision: Supervision, *, now: datetime) -> S
 
 def remind(order: WorkOrder, supervision: Supervision, *, now: datetime) -> tuple[StepOutcome, Supervision]:
     """督办提醒: say that the date of a supervision is near, or that it has passed."""
-    changed, passed = _change_parts(order), supervision.due_on < to_local_day(now)
+    changed = _change_parts(order)
+    passed = supervision.due_on < to_local_day(now)
     told = build_events(
         events.WorkOrderSupervisionDue,
         changed,
@@ -203,7 +205,8 @@ def assign(
     party = order.party(department)
     if party is None or not is_open_to(order, department):
         raise PartNotOpen(department=department)
-    assignee, crew = command.assignee, fit_text(command.crew, "crew", 0, MAX_CREW_LENGTH)
+    assignee = command.assignee
+    crew = fit_text(command.crew, "crew", 0, MAX_CREW_LENGTH)
     assigned = _change_parts(order, (department,), assignee=assignee, crew=crew or None)
     to = None if assignee in (by, party.assignee) else assignee
     return StepOutcome(

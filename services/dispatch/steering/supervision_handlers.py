@@ -40,7 +40,8 @@ _HELD_BY = sa.text("SELECT case_id FROM supervision WHERE supervisor = :supervis
 
 def supervise_order(command: commands.SuperviseOrder, uow: UnitOfWork) -> OrderReceipt:
     """督办: put the case of an order under supervision."""
-    by, order = _get_supervisor(uow), _load_current(command.order_id, uow)
+    by = _get_supervisor(uow)
+    order = _load_current(command.order_id, uow)
     _supervise(order.case_id, command, uow, label=_build_label(order), by=by)
     return _load_current(order.id, uow).receipt()
 
@@ -53,7 +54,8 @@ def supervise_case(command: commands.SuperviseCase, uow: UnitOfWork) -> Supervis
 
 def end_for_order(command: commands.EndSupervision, uow: UnitOfWork) -> OrderReceipt:
     """解除督办: end the supervision of an order's case."""
-    by, order = _get_supervisor(uow), _load_current(command.order_id, uow)
+    by = _get_supervisor(uow)
+    order = _load_current(command.order_id, uow)
     _end(order.case_id, uow, change=SupervisionChange.ENDED, move=StepInfo(Step.END_SUPERVISION, by))
     return _load_current(order.id, uow).receipt()
 
@@ -158,7 +160,8 @@ def _supervise(
     entry = steps.check_instruction(
         command, by=require_account_id(uow.principal), role=by.role.value, now=uow.now
     )
-    order, earlier = find_latest_order(case_id, uow), uow.store(Supervisions).get(case_id)
+    order = find_latest_order(case_id, uow)
+    earlier = uow.store(Supervisions).get(case_id)
     if (order or label).restriction.confidential:
         entry = replace(entry, text=mask_numbers(entry.text), instructed_by=mask_numbers(entry.instructed_by))
     entries = () if earlier is None else earlier.entries

@@ -236,7 +236,8 @@ def add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
     Intake uses this list to keep those accounts from checking their own result.
     """
     order, own = completed.order, uow.principal.account
-    workers, roles = {own}, {each for each in STAFF if uow.principal.has(each)}
+    workers = {own}
+    roles = {each for each in STAFF if uow.principal.has(each)}
     for party in order.parties:
         result_id = order.result_id if party.department == order.lead else party.result_id
         found = uow.store(Results).get(result_id) if result_id else None

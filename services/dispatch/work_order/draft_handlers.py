@@ -69,7 +69,8 @@ def send_back(command: commands.SendDraftBack, uow: UnitOfWork) -> OrderReceipt:
 
 def set_approvers(command: commands.SetApprovers, uow: UnitOfWork) -> commands.Approvers:
     """Choose a unit's approvers. The gateway has checked that they are its members. Raises: Forbidden."""
-    unit, account = require_unit(uow.principal), uow.principal.account
+    unit = require_unit(uow.principal)
+    account = uow.principal.account
     present = uow.store(ChosenApprovers).list_present(unit)
     if present and account not in present:
         raise Forbidden("only your unit's approvers may do this")

@@ -224,7 +224,8 @@ def _judge_result_time(
     Returns `(time, None)` if the time is accepted, and `(None, time)` if it needs a dispatcher's ruling. A
     ruling is needed if the time would make a late result punctual, and is older than `OFFLINE_ALLOWANCE`.
     """
-    done, party = _accept_offline_time(order, done_at, now), order.party(department)
+    done = _accept_offline_time(order, done_at, now)
+    party = order.party(department)
     if done is None or party is None:
         return done, None
     is_doubtful = done <= party.term.due_at < now and now - done > OFFLINE_ALLOWANCE

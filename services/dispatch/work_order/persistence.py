@@ -133,7 +133,8 @@ def _publish_outcome(outcome: StepOutcome, uow: UnitOfWork) -> None:
     """Add an outcome's events and its messages to departments to the outbox."""
     order = outcome.order
     # All orders of a case share one sequence: the end of the old one arrives before the offer of the new one.
-    case, sequences = str(order.case_id), uow.store(EventCounts)
+    case = str(order.case_id)
+    sequences = uow.store(EventCounts)
     for event in outcome.events:
         uow.outbox.event(event, subject=case, sequence=sequences.take_next(order.case_id), ordering_key=case)
     for message in outcome.messages:

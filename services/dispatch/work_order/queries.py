@@ -68,7 +68,8 @@ _CURSORS = Cursors(_Cursor)
 def get_order(database: Database, principal: Principal, query: GetOrder) -> OrderView:
     """Return an order as the caller may see it. Raises: UnknownOrder."""
     with database.reading() as connection:
-        found, now = reads.find_order(connection, query.order_id), cell_now(connection)
+        found = reads.find_order(connection, query.order_id)
+        now = cell_now(connection)
         if found is None or not may_see(principal, found):
             raise UnknownOrder
         return _build_views_with_history(connection, principal, [found], now)[0]
@@ -107,7 +108,8 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         is_named = department is not None and department != COMMUNITY_WORK
         if is_named and not department_exists(connection, str(department)):
             raise UnknownDepartment(department=department)
-        found, now = reads.list_page(connection, filters), cell_now(connection)
+        found = reads.list_page(connection, filters)
+        now = cell_now(connection)
         approvers = _list_own_approvers(connection, principal)
     page, next_cursor = _CURSORS.page(
         found, filters.limit, lambda last: _build_cursor_after(last.order, filters)
@@ -126,7 +128,8 @@ def list_orders_of_case(database: Database, principal: Principal, query: ListOrd
     """
     is_hotline = principal.has(Role.HOTLINE)
     with database.reading() as connection:
-        found, now = reads.list_of_case(connection, query.case_id), cell_now(connection)
+        found = reads.list_of_case(connection, query.case_id)
+        now = cell_now(connection)
         views = _build_views_with_history(
             connection, principal, [each for each in found if is_hotline or may_follow(principal, each)], now
         )

@@ -67,11 +67,9 @@ def _build_object(*columns: sa.ColumnElement[Any]) -> Expression:
 
 def _select_details() -> Query:
     """Build the query for orders with the columns of `OrderDetails`."""
-    result, asked, ended = (
-        work_order_result.alias("r"),
-        work_order_statement.alias("asked"),
-        work_order_statement.alias("ended"),
-    )
+    result = work_order_result.alias("r")
+    asked = work_order_statement.alias("asked")
+    ended = work_order_statement.alias("ended")
     is_current = _case.c.order_id == _order.c.id
     is_supervised = sa.and_(
         supervision.c.case_id == _order.c.case_id, supervision.c.ended_at.is_(None), is_current
@@ -256,7 +254,8 @@ def list_page(connection: Connection, filters: OrderFilters) -> list[OrderDetail
     is_descending = filters.order is PageOrder.NEWEST
     query = query.where(*_build_filters(filters))
     if filters.after is not None:
-        key, last = sa.tuple_(*keys), _build_sort_key(filters.after, filters.order)
+        key = sa.tuple_(*keys)
+        last = _build_sort_key(filters.after, filters.order)
         query = query.where(key < last if is_descending else key > last)
     query = query.order_by(*(each.desc() if is_descending else each for each in keys))
     return _fetch_details(connection, query.limit(filters.limit + 1))

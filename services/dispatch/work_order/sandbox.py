@@ -61,19 +61,18 @@ def grant_requests(receipt: OrderReceipt, uow: UnitOfWork) -> None:
         return
     clock = get_clock(uow)
     if order.request.kind is RequestKind.EXTENSION:
-        outcome, step = requests.grant_extension(order, by=CENTRE, clock=clock), Step.GRANT_EXTENSION
+        outcome = requests.grant_extension(order, by=CENTRE, clock=clock)
+        step = Step.GRANT_EXTENSION
     else:
         review_on = order.request.review_on or clock.today
-        outcome, step = (
-            requests.grant_suspension(
-                order,
-                review_on=review_on,
-                public_reason="演练 Drill" if order.request.planned else "",
-                by=CENTRE,
-                clock=clock,
-            ),
-            Step.GRANT_SUSPENSION,
+        outcome = requests.grant_suspension(
+            order,
+            review_on=review_on,
+            public_reason="演练 Drill" if order.request.planned else "",
+            by=CENTRE,
+            clock=clock,
         )
+        step = Step.GRANT_SUSPENSION
     save_outcome(outcome, uow, StepInfo(step, SYSTEM))
 
 

@@ -90,7 +90,8 @@ def _select_own(principal: Principal) -> Iterator[Query]:
     orders = reads.select_visible(principal, department, drills=department == SANDBOX)
     of_part = sa.func.jsonb_build_object(inline("department"), _part.department)
     party = sa.func.jsonb_path_query_first(orders.c.parties, _PARTY, of_part, type_=JSONB)
-    is_own, is_sent_back = _part.department == department, text_at(party, "draft", "reason").is_not(None)
+    is_own = _part.department == department
+    is_sent_back = text_at(party, "draft", "reason").is_not(None)
     is_drafted = text_at(party, "draft", "result_id").is_not(None) & ~is_sent_back
     answer_by = sa.cast(text_at(party, "passing", "answer_by"), TIMESTAMP(timezone=True))
     query = _select_orders(

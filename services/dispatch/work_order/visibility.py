@@ -111,7 +111,8 @@ def build_view(principal: Principal, found: OrderDetails) -> OrderView:
     steers = own is not None or (reads and principal.has(*SEES_DISTRICT))
     party = order.party(own or order.lead) or order.parties[0]
     parts = [each for each in order.parties if sees_party(principal, order, each.department)]
-    due_at, passing = get_due_time(order, party.department), order.passing
+    due_at = get_due_time(order, party.department)
+    passing = order.passing
     is_passed = own is None and is_passed_to(principal, order)
     draft = find_readable_draft(principal, order) if order.ended_at is None else None
     return msgspec.structs.replace(

@@ -197,7 +197,8 @@ def get_working_unit(order: WorkOrder, department: str) -> str:
 
 def find_own_party(principal: Principal, order: WorkOrder) -> str | None:
     """Return the caller's department if it is a party to the order, or None."""
-    code, access = principal.department_at(order.community), order.restriction
+    code = principal.department_at(order.community)
+    access = order.restriction
     # Whoever had a case before it turned out to be a complaint may be the accused.
     had_it_before = access.is_complaint and order.procedure is not Procedure.COMPLAINT
     if had_it_before or access.excludes(principal.roles, code):

@@ -41,7 +41,8 @@ def record_appraisal(assembly: Assembly, command: RecordAppraisal, *, by: Actor,
 
 def build_event(assembly: Assembly, command: RecordAppraisal, *, by: Actor) -> MembersAppraised:
     """Build the event for the latest appraisal. Members with the same name are matched in order of post."""
-    members, unmatched = assembly.appraisals[-1].members, _list_holders(assembly, command)
+    members = assembly.appraisals[-1].members
+    unmatched = _list_holders(assembly, command)
     has_failed = {}
     for member in members:
         if holder := next((each for each in unmatched if each.name == member.name), None):

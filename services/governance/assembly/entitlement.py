@@ -27,7 +27,8 @@ def set_number_entitled(assembly: Assembly, command: _Command, members: Sequence
 
     Raises: ContradictsRegister, Invalid, MissingCount, ImpossibleCounts, TextTooShort, TextTooLong.
     """
-    rule, typed = get_rule(assembly.rule), replace(command.counts, p=None, y=None)
+    rule = get_rule(assembly.rule)
+    typed = replace(command.counts, p=None, y=None)
     electorate = _choose_electorate(rule, command)
     if electorate is not Electorate.REPRESENTATIVES or all(each.seat is Seat.COMMITTEE for each in members):
         members = ()

@@ -69,7 +69,8 @@ def correct_entitled(message: commands.CorrectEntitled, uow: UnitOfWork) -> Asse
     Raises: Forbidden, UnknownAssembly, and the refusals of `attendance.correct_entitled`.
     """
     assembly, by = _load_for_step(message.assembly_id, Step.CORRECT_ENTITLED, uow)
-    members, sign_ins = load_register(assembly.community, uow).members, uow.store(SignIns)
+    members = load_register(assembly.community, uow).members
+    sign_ins = uow.store(SignIns)
     corrected, lapsed = attendance.correct_entitled(
         assembly, message, members, sign_ins.list_present(assembly), by=by, now=uow.now
     )

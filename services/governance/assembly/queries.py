@@ -28,7 +28,8 @@ _STAFF = (Role.COMMITTEE, Role.CLERK)
 
 def list_assemblies(database: Database, query: ListAssemblies) -> AssemblyPage:
     """Return the assemblies, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     with database.reading() as connection:
         return reads.read_page(connection, community=query.community, behind=behind, limit=limit)
 

@@ -37,7 +37,8 @@ def read_page(
     query = paging.select_page(
         Assemblies.select(), Assemblies.table.c.convened_at, community=community, behind=behind, limit=limit
     )
-    found, now = Assemblies.fetch(connection, query), cell_now(connection)
+    found = Assemblies.fetch(connection, query)
+    now = cell_now(connection)
     items, next_cursor = CURSORS.page(found, limit, lambda last: Cursor(last.convened_at, last.id))
     return AssemblyPage(
         items=tuple(AssemblySummary(**_get_summary_fields(each, now)) for each in items),

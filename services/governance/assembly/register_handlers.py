@@ -47,7 +47,8 @@ def remove_representative(message: commands.RemoveRepresentative, uow: UnitOfWor
     Raises: Forbidden.
     """
     by = authorize_actor(uow.principal, Role.COMMITTEE)
-    register, person_id = load_register(by.community, uow), message.person_id
+    register = load_register(by.community, uow)
+    person_id = message.person_id
     if entry := next((each for each in register.members if each.person_id == person_id), None):
         is_own_recent_entry = (
             entry.added_by == by.account_id

@@ -90,7 +90,8 @@ def _save_answer(
 ) -> ConsultationReceipt:
     """Check that the caller may answer for the household, and save the household's answer."""
     # After a reorganisation, some of the households asked may belong to another community.
-    found, by = uow.store(Consultations).get(message.consultation_id), authorize_actor(uow.principal, *roles)
+    found = uow.store(Consultations).get(message.consultation_id)
+    by = authorize_actor(uow.principal, *roles)
     if found is None:
         raise NotFound
     home = next((each for each in message.found_places if each.tier == Tier.HOUSEHOLD), None)

@@ -31,7 +31,8 @@ _ALIKE = ("community", "topic_id", "title", "text", "places", "asked_at", "close
 
 def list_consultations(database: Database, query: ListConsultations) -> views.ConsultationPage:
     """Return a page of consultations, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     page = paging.select_page(
         Consultations.select(),
         Consultations.table.c.asked_at,

@@ -10,7 +10,8 @@ from services.governance.decided_work import reads
 
 def list_decided_work(database: Database, query: ListDecidedWork) -> WorkPage:
     """Return a page of decided work with its progress, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     with database.reading() as connection:
         return reads.read_page(connection, community=query.community, behind=behind, limit=limit)
 

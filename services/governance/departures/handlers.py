@@ -37,7 +37,8 @@ def record_deletion(event: PersonDeleted, uow: UnitOfWork) -> None:
 
 def _apply(after: LatestChange, uow: UnitOfWork) -> None:
     """Store a change, and notify each matter for which the person is now gone, or is back."""
-    store, person_id = uow.store(LatestChanges), after.person_id
+    store = uow.store(LatestChanges)
+    person_id = after.person_id
     before = store.get(person_id)
     store.put(person_id, after)
     died_at = before.changed_at if before and before.departure is Departure.DIED else None

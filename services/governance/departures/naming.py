@@ -90,7 +90,8 @@ def _iter_hearings(connection: Connection, person_id: UUID) -> Iterator[Naming]:
 
 def _iter_votes(connection: Connection, person_id: UUID) -> Iterator[Naming]:
     for vote in Votes.read(connection, _VOTES, {"id": str(person_id)}):
-        mandates, since = list_open_mandates(connection, vote), find_roll_time(connection, vote)
+        mandates = list_open_mandates(connection, vote)
+        since = find_roll_time(connection, vote)
         outlasts_moves = not do_moves_end_mandates(vote)
         if person_id in list_standing(vote):
             yield _name_vote(vote, since)

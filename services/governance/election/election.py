@@ -151,7 +151,8 @@ def resolve_persons(
 
     Raises: Invalid for a person who may not vote here.
     """
-    known, wanted = {each.person_id: each for each in found}, dict.fromkeys(persons)
+    known = {each.person_id: each for each in found}
+    wanted = dict.fromkeys(persons)
     if not wanted.keys() <= known.keys():
         raise Invalid("only those who may vote in this community can be named", field=field)
     return [known[each] for each in wanted]

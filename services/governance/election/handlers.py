@@ -68,7 +68,8 @@ def replace_election_committee(
     if held and not uow.principal.has(Role.DISPATCHER):
         raise Forbidden("the election has been called; ask the district to record the new members")
     _check_choice(election, message, uow, after=election.chosen_at)
-    candidates, housemates = rounds.list_candidates(held), _keep_if_binding(message.found_housemates, held)
+    candidates = rounds.list_candidates(held)
+    housemates = _keep_if_binding(message.found_housemates, held)
     chosen = elections.seat_committee(
         election, message, candidates=candidates, housemates=housemates, now=uow.now
     )
@@ -79,7 +80,8 @@ def _check_choice(
     election: Election, message: commands.ChooseCommittee, uow: UnitOfWork, *, after: datetime | None
 ) -> None:
     """Check that an assembly chose the election committee. Only the district may appoint it without one."""
-    is_district, assembly_id = uow.principal.has(Role.DISPATCHER), message.assembly_id
+    is_district = uow.principal.has(Role.DISPATCHER)
+    assembly_id = message.assembly_id
     if assembly_id is not None or not is_district:
         assembly = None if assembly_id is None else uow.store(Assemblies).get(assembly_id)
         elections.check_assembly(assembly, election.community, after=None if is_district else after)

@@ -43,7 +43,8 @@ def save(election: Election, message: ElectionCommand, uow: UnitOfWork) -> Elect
 
     If its committee has changed, update its rounds and notify registry.
     """
-    before, by = uow.store(Elections).get(election.id), identify_actor(election, uow)
+    before = uow.store(Elections).get(election.id)
+    by = identify_actor(election, uow)
     election = replace(election, version=election.version + 1)
     uow.store(Elections).put(election.id, election)
     uow.store(Record).append(

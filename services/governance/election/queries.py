@@ -97,7 +97,8 @@ def _list_contenders(connection: Connection, held: Sequence[Vote]) -> tuple[view
     """Return the winners, the candidates of all rounds that count, and those of the round that is due."""
     if not held:
         return ()
-    counting, won = rounds.list_valid_rounds(held), rounds.list_winners(held)
+    counting = rounds.list_valid_rounds(held)
+    won = rounds.list_winners(held)
     named = [*won, *(each for vote in counting for each in vote.nominees)]
     if due := rounds.find_due_round(held):
         named += held[-1].nominees if due == rounds.REPETITION else plan_run_off_ballot(counting[-1])[1]
@@ -152,7 +153,8 @@ def _build_list(connection: Connection, elections: Sequence[Election]) -> views.
 
 
 def _build_view(election: Election, held: Sequence[Vote]) -> views.ElectionView:
-    chair, won = next(iter(election.sitting), None), rounds.drop_left_out(election, rounds.list_winners(held))
+    chair = next(iter(election.sitting), None)
+    won = rounds.drop_left_out(election, rounds.list_winners(held))
     return views.ElectionView(
         election_id=election.id,
         community=election.community,

@@ -57,10 +57,8 @@ def begin_first_round(
     kind = RollKind(command.form)
     is_by_representatives = kind is RollKind.REPRESENTATIVES
     rule = get_rule("CN-2026.election.representatives" if is_by_representatives else "CN-2026.election")
-    title, posts = (
-        fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH),
-        _validate_posts(command),
-    )
+    title = fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH)
+    posts = _validate_posts(command)
     return _begin_round(election, principal, rule.code, now, title=title, posts=posts, roll_kind=kind)
 
 
@@ -81,7 +79,8 @@ def begin_next_round(
         posts, rule, link = earlier.posts, earlier.rule.code, {"repeats": earlier.id}
     else:
         posts, slate = plan_run_off_ballot(earlier)
-        rule, link = derive_run_off_rule(earlier.rule.code), {"run_off_of": earlier.id}
+        rule = derive_run_off_rule(earlier.rule.code)
+        link = {"run_off_of": earlier.id}
     suffix = _SUFFIXES[due]
     title = earlier.title.removesuffix(suffix)[: MAX_TITLE_LENGTH - len(suffix)] + suffix
     kept = {"roll_id": earlier.roll_id, "follows_register": earlier.follows_register}
@@ -148,10 +147,8 @@ def change_posts(vote: Vote, command: commands.ChangePosts) -> Vote:
     """更正职数: correct a first round's title and seats. Raises: Conflict, Invalid, TooManySeats."""
     if vote.state not in _BEFORE_NOTICE or vote.subject is Subject.RUN_OFF:
         raise Conflict("the seats are fixed by now; void this round and call the election again")
-    title, posts = (
-        fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH),
-        _validate_posts(command),
-    )
+    title = fit_text(command.title, "title", MIN_TEXT_LENGTH, MAX_TITLE_LENGTH)
+    posts = _validate_posts(command)
     ballot = {} if posts == vote.posts else _build_ballot_fields(())
     return replace(
         vote, title=title, text=title, posts=posts, seats=sum(each.seats for each in posts), **ballot

@@ -33,7 +33,8 @@ def add_elected(message: AddElectedRepresentatives, uow: UnitOfWork) -> Represen
         raise Conflict("the winners of this election join the register when they take office")
     if last.office is None or last.state not in _FINAL:
         raise Conflict("only a certified election adds to the register")
-    register, people = load_register(by.community, uow), _list_elected(last, uow)
+    register = load_register(by.community, uow)
+    people = _list_elected(last, uow)
     seat = Seat.COMMITTEE if last.office is Office.COMMITTEE else Seat.REPRESENTATIVE
     added = add_members(register, people, seat, now=uow.now, vote_id=last.id)
     return save_register(added, uow, step="add_elected", by=by)

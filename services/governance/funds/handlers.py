@@ -57,7 +57,8 @@ def record_arrival(command: commands.RecordArrival, uow: UnitOfWork) -> LedgerRe
 
     Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
     """
-    task, today = _load_own_task(command.task_id, uow), to_local_day(uow.now)
+    task = _load_own_task(command.task_id, uow)
+    today = to_local_day(uow.now)
     missing = task.funding_fen - uow.store(Ledger).sum_arrived_fen(task.id)
     if command.amount_fen > missing:
         raise Invalid("more than is still to come for this task", field="amount_fen")
@@ -167,7 +168,8 @@ def _lock_own_community(uow: UnitOfWork) -> str:
 
 def _load_own_task(task_id: UUID, uow: UnitOfWork) -> Task:
     """Load a task of the caller's community. Raises: Forbidden, NotFound."""
-    community, task = _lock_own_community(uow), uow.store(Tasks).get(task_id)
+    community = _lock_own_community(uow)
+    task = uow.store(Tasks).get(task_id)
     if task is None or task.community != community:
         raise NotFound
     return task
@@ -199,7 +201,8 @@ def _post_transfers(
 ) -> LedgerReceipt:
     """Append transfers to the ledger, unless they overdraw a fund. Raises: NotEnoughMoney, Invalid."""
     books = uow.store(Ledger)
-    givers, year = {each.giver for each in transfers}, transfers[0].day.year
+    givers = {each.giver for each in transfers}
+    year = transfers[0].day.year
     ledger.check_covered(books.read_balances(givers), transfers)
     # A successor may have held nothing in the year of its predecessor's entry.
     if not is_inherited:

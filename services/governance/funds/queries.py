@@ -64,7 +64,8 @@ def get_books(database: Database, principal: Principal, query: GetBooks) -> Acco
 
 def _load_accounts(database: Database, query: GetAccounts | GetBooks, *, masked: bool) -> Accounts:
     """Load a community's accounts; if `masked` is true, hide the details of payments to individuals."""
-    behind, limit = _CURSORS.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = _CURSORS.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     with database.snapshot() as connection:
         if not is_known(connection, query.code):
             raise NotFound

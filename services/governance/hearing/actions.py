@@ -136,11 +136,10 @@ def _describe_requirement(refusal: Refusal, facts: GuardInput) -> DecisionLack:
         panel = sum(each.seat is not None for each in people)
         there, needed = present, -(-2 * panel // 3)
     elif isinstance(refusal, SignaturesMissing):
-        there, needed = (
-            sum(each.present and (each.signed is not None or each.absent) for each in people),
-            present,
-        )
+        there = sum(each.present and (each.signed is not None or each.absent) for each in people)
+        needed = present
     elif isinstance(refusal, OpinionsUnanswered):
         opinions = facts.existing.opinions
-        there, needed = sum(each.answer is not None for each in opinions), len(opinions)
+        there = sum(each.answer is not None for each in opinions)
+        needed = len(opinions)
     return DecisionLack(code=refusal.code, there=there, needed=needed)

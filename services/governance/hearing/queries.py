@@ -39,7 +39,8 @@ from services.governance.reference.departures import find_departures
 
 def list_hearings(database: Database, query: ListHearings) -> HearingPage:
     """Return a public page of announced hearings. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     with database.reading() as connection:
         return reads.read_page(
             connection, community=query.community, published=True, behind=behind, limit=limit
@@ -49,7 +50,8 @@ def list_hearings(database: Database, query: ListHearings) -> HearingPage:
 def list_drafts(database: Database, principal: Principal, query: ListHearingDrafts) -> HearingPage:
     """Return the draft hearings of the caller's community. Raises: Forbidden, Invalid, MalformedCursor."""
     community = require_community(principal, Role.COMMITTEE)
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     with database.reading() as connection:
         return reads.read_page(connection, community=community, published=False, behind=behind, limit=limit)
 
@@ -65,7 +67,8 @@ def list_hearing_actions(
 ) -> HearingActions:
     """Return the steps that the committee may take on a hearing or draft. Raises: UnknownHearing."""
     with database.reading() as connection:
-        hearing, now = reads.find(connection, query.hearing_id), cell_now(connection)
+        hearing = reads.find(connection, query.hearing_id)
+        now = cell_now(connection)
         if hearing is None or hearing.community != require_community(principal, Role.COMMITTEE):
             raise UnknownHearing
         context = HearingContext(

@@ -186,7 +186,8 @@ def sign(hearing: Hearing, command: SignMinutes, facts: GuardInput) -> Participa
     TextTooShort, TextTooLong.
     """
     row = transition(hearing.state, Step.SIGN_MINUTES, msgspec.structs.replace(facts, signing=command))
-    person, by_staff = _require_registration(facts), facts.by is not Role.RESIDENT
+    person = _require_registration(facts)
+    by_staff = facts.by is not Role.RESIDENT
     absent = by_staff and command.absent and not command.signs
     refusal = None
     if not command.signs and not absent:

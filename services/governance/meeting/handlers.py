@@ -154,7 +154,8 @@ def close_meeting(message: CloseMeeting, uow: UnitOfWork) -> MeetingReceipt:
     Raises: Forbidden, UnknownMeeting, Conflict.
     """
     by = _authorize_chair(Step.CLOSE, uow)
-    meeting, items = _load_meeting(message.meeting_id, uow), uow.store(Items)
+    meeting = _load_meeting(message.meeting_id, uow)
+    items = uow.store(Items)
     deferred = [
         defer(each, by=by) for each in items.lock_for_meeting(meeting.id) if each.state is State.ON_AGENDA
     ]
@@ -261,7 +262,8 @@ def certify_resolution(message: CertifyResolution, uow: UnitOfWork) -> Certified
 
 def refer_task(message: ReferTask, uow: UnitOfWork) -> TaskReceipt:
     """提交联席会议: put a disputed task on a meeting's agenda. Raises: Forbidden, NotFound, Conflict."""
-    meeting, task = _load_meeting(message.meeting_id, uow), tasks.load_for_ruling(message.task_id, uow)
+    meeting = _load_meeting(message.meeting_id, uow)
+    task = tasks.load_for_ruling(message.task_id, uow)
     refuse_if_closed(meeting)
     referred = disputes.refer(task, meeting.id)
     _invite_community(meeting, task.community, uow)

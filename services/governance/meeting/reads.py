@@ -137,7 +137,8 @@ def _build_views(connection: Connection, found: Sequence[Meeting]) -> tuple[Meet
     ids = [row.id for row in found]
     by_meeting = _read_views_by_meeting(connection, _ITEMS_OF_MEETINGS, AgendaItem, ids)
     certified = _read_views_by_meeting(connection, _CERTIFIED, CertifiedView, ids)
-    attended, tasks = Attendances.find(connection, ids), list_for_meetings(connection, ids)
+    attended = Attendances.find(connection, ids)
+    tasks = list_for_meetings(connection, ids)
     return tuple(
         MeetingView(
             meeting_id=row.id,

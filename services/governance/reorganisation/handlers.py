@@ -78,10 +78,8 @@ def get_civic_effects(database: Database, principal: Principal, query: GetCivicE
         undone = _list_reversible_transfers(
             connection, event, ledger_repository.list_stored_transfers(connection, event.undoes)
         )
-        concerned, is_applied = (
-            _list_affected_holders(event, undone),
-            reorganisations.is_applied(connection, event.reorganisation_id),
-        )
+        concerned = _list_affected_holders(event, undone)
+        is_applied = reorganisations.is_applied(connection, event.reorganisation_id)
         balances = ledger_repository.read_stored_balances(
             connection, concerned, before=event.reorganisation_id
         )

@@ -17,7 +17,8 @@ def plan_transfers(
     reversed first, up to the amount that is still left.
     """
     back = list(_plan_reversals(event, balances, undone))
-    left, ended = apply_transfers(balances, back), {each.community: each.heir for each in event.ended}
+    left = apply_transfers(balances, back)
+    ended = {each.community: each.heir for each in event.ended}
     parts = defaultdict[str, dict[str, int]](dict)
     for share in event.shares:
         if event.undoes is None or share.giver in ended:

@@ -20,7 +20,8 @@ _ALIKE = {*SmallHearingView.__struct_fields__} & {*SmallHearing.__struct_fields_
 
 def list_small_hearings(database: Database, query: ListSmallHearings) -> SmallHearingPage:
     """Return a page of small hearings, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     page = paging.select_page(
         SmallHearings.select(),
         SmallHearings.table.c.announced_at,

@@ -77,8 +77,10 @@ def rule_on_dispute(
 
     Raises: Conflict, Invalid, a text's length.
     """
-    index, today = _find_dispute(task, ruled=command.corrects), to_local_day(now)
-    disputed, withdraws = task.disputes[index], command.ruling is TaskOutcome.WITHDRAWN
+    index = _find_dispute(task, ruled=command.corrects)
+    today = to_local_day(now)
+    disputed = task.disputes[index]
+    withdraws = command.ruling is TaskOutcome.WITHDRAWN
     if disputed.meeting_id != meeting_id:
         raise Conflict(
             _CHANGED

@@ -70,7 +70,8 @@ def report_task_done(message: ReportTaskDone, uow: UnitOfWork) -> TaskReceipt:
 
 def reopen_task(message: ReopenTask, uow: UnitOfWork) -> TaskReceipt:
     """重新办理: reopen a task. Raises: NotFound, Forbidden, Conflict, TextTooShort, TextTooLong."""
-    task, caller = load(message.task_id, uow), uow.principal
+    task = load(message.task_id, uow)
+    caller = uow.principal
     is_giver = caller.has(Role.DEPARTMENT) and caller.scope.get("department") == task.department
     by = Role.DEPARTMENT if is_giver else authorize(caller, task.community, Role.CLERK, Role.COMMITTEE)
     return save(reopen(task, message.reason, by=by, now=uow.now), TaskNews.REOPENED, uow, step="reopen")
@@ -109,7 +110,8 @@ def record_ruling(
     task: Task, message: RuleOnTask, uow: UnitOfWork, *, meeting_id: UUID | None = None
 ) -> TaskReceipt:
     """Save the caller's ruling, or a meeting's resolution. Raises: Conflict, Invalid, a text's length."""
-    arrived_fen, by = uow.store(Ledger).sum_arrived_fen(task.id), require_account(uow.principal)
+    arrived_fen = uow.store(Ledger).sum_arrived_fen(task.id)
+    by = require_account(uow.principal)
     task = disputes.rule_on_dispute(
         task, message, arrived_fen=arrived_fen, by=by, now=uow.now, meeting_id=meeting_id
     )

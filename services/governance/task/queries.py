@@ -103,7 +103,8 @@ def get_entry_list(_database: Database, _query: GetEntryList) -> EntryList:
 
 def list_tasks(database: Database, query: ListTasks) -> TaskPage:
     """Return a page of the tasks assigned to committees, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     page = paging.select_page(
         _PUBLIC, _task.proposed_at, community=query.community, behind=behind, limit=limit
     )

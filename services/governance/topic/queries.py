@@ -63,7 +63,8 @@ def _build_subject_views(found: Iterable[Subject]) -> Subjects:
 
 def list_topics(database: Database, query: ListTopics) -> TopicPage:
     """Return a public page of admitted topics. Raises: Invalid, MalformedCursor."""
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     with database.reading() as connection:
         return reads.read_page(
             connection, community=query.community, states=reads.PUBLISHED, behind=behind, limit=limit
@@ -109,7 +110,8 @@ def list_community_topics(
     """
     if not may_see_unpublished(principal, query.community):
         raise Forbidden("you do not belong to this community")
-    behind, limit = paging.decode(query.cursor), paging.validate_limit(query.limit)
+    behind = paging.decode(query.cursor)
+    limit = paging.validate_limit(query.limit)
     with database.reading() as connection:
         return reads.read_page(
             connection, community=query.community, states=tuple(TopicState), behind=behind, limit=limit

@@ -174,7 +174,8 @@ def _describe_requirement(refusal: Refusal, objections: ObjectionCounts, facts: 
     if isinstance(refusal, ObjectionsOpen):
         there, needed = objections.all - objections.open, objections.all
     elif isinstance(refusal, TooFewElectors):
-        there, needed = facts.entitlements, int(str(refusal.fields["at_least"]))
+        there = facts.entitlements
+        needed = int(str(refusal.fields["at_least"]))
     elif isinstance(refusal, SlipsMissing):
         there, needed = int(str(refusal.fields["settled"])), int(str(refusal.fields["handed_in"]))
     return DecisionLack(code=refusal.code, there=there, needed=needed)

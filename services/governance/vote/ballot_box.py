@@ -127,7 +127,8 @@ def put_sealed(ballot: Ballot, vote: Vote, uow: UnitOfWork) -> None:
     """Seal a ballot and put it into its vote's box. Raises: VoteKeyMissing, BallotExists."""
     key = uow.store(_CastingKeys).get(vote.id)
     assert key is not None, "a key is found or made"
-    sealed, box = seal(ballot, vote, key), uow.store(_SealedBallots)
+    sealed = seal(ballot, vote, key)
+    box = uow.store(_SealedBallots)
     if box.get((vote.id, sealed.tag)) is not None:
         raise BallotExists
     box.put((vote.id, sealed.tag), sealed)

@@ -28,9 +28,11 @@ from services.wording import fit_text
 
 def plan_boxes(message: commands.PlanBoxes, uow: UnitOfWork) -> VoteReceipt:
     """设置票箱: set a vote's boxes. Raises: UnknownVote, Forbidden, and the refusals of `boxes.plan`."""
-    vote, store = load_for_command(message, uow), uow.store(Pollings)
+    vote = load_for_command(message, uow)
+    store = uow.store(Pollings)
     box_access.require_leader(vote, uow.principal)
-    before, roll = store.get(vote.id), box_repository.list_entitlements(uow.connection, vote.roll_id)
+    before = store.get(vote.id)
+    roll = box_repository.list_entitlements(uow.connection, vote.roll_id)
     edition = 1 if before is None else before.edition + 1
     planned = boxes.plan(vote, message, roll, edition=edition, now=uow.now)
     if before is not None:
@@ -56,7 +58,8 @@ def enter_box_totals(message: commands.EnterBoxTotals, uow: UnitOfWork) -> BoxRe
     Raises: UnknownVote, Forbidden, Conflict, and the refusals of `box_sheets`.
     """
     vote, polling = _load_for_count(message, uow)
-    box, figures = polling.get_box(message.box), box_sheets.validate_figures(vote, message)
+    box = polling.get_box(message.box)
+    figures = box_sheets.validate_figures(vote, message)
     box_sheets.refuse_seated(figures, _list_earlier_winners(vote, uow))
     entry = Entry(
         by=require_account(uow.principal),
@@ -95,10 +98,8 @@ def recount_box(message: commands.RecountBox, uow: UnitOfWork) -> BoxReceipt:
     """重新计票: count a box again. Raises: UnknownVote, Forbidden, Conflict, IllegalTransition."""
     vote = load(message.vote_id, uow)
     box_access.require_leader(vote, uow.principal)
-    polling, reason = (
-        _require_polling(vote, uow),
-        fit_text(message.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH),
-    )
+    polling = _require_polling(vote, uow)
+    reason = fit_text(message.reason, "reason", MIN_TEXT_LENGTH, MAX_TEXT_LENGTH)
     box = polling.get_box(message.box)
     if box.stage in (BoxStage.SEALED, BoxStage.MIXED):
         raise Conflict("this box has no totals to replace; enter its sheet")
@@ -116,10 +117,12 @@ def announce_result(message: commands.AnnounceResult, uow: UnitOfWork) -> VoteRe
     vote = load_for_command(message, uow)
     if vote.state is State.CLOSED:
         begun = counting.begin_count(vote, uow.principal, now=uow.now)
-        vote, _ = begun.vote, save(begun, uow)
+        vote = begun.vote
+        _ = save(begun, uow)
     if vote.state is State.COUNTING:
         counted = result_handlers.count_stored_ballots(vote, uow.principal, uow)
-        vote, receipt = counted.vote, save(counted, uow)
+        vote = counted.vote
+        receipt = save(counted, uow)
         if vote.state is State.FAILED_QUORUM:
             return receipt
     return save(results.publish_result(vote, uow.principal, now=uow.now), uow)

@@ -62,10 +62,8 @@ def get_count_desk(database: Database, principal: Principal, query: GetCountDesk
         box_access.require_reader(vote, principal)
         leads = is_leader(vote, principal)
         preview = _preview_result(connection, vote, polling) if leads and polling is not None else None
-    is_counter, printable_from = (
-        box_access.can_count(vote, principal) and vote.has_boxes,
-        compute_lists_final_at(vote),
-    )
+    is_counter = box_access.can_count(vote, principal) and vote.has_boxes
+    printable_from = compute_lists_final_at(vote)
     return views.CountDesk(
         vote_id=vote.id,
         edition=0 if polling is None else polling.edition,

@@ -41,7 +41,8 @@ def _keep_if_current(found: Polling | None, vote: Vote) -> Polling | None:
 
 def outdate_lists(vote: Vote, uow: UnitOfWork) -> None:
     """Increase the edition of a vote's signing lists if the current edition may have been printed."""
-    printable_from, found = compute_lists_final_at(vote), uow.store(Pollings).find_current(vote)
+    printable_from = compute_lists_final_at(vote)
+    found = uow.store(Pollings).find_current(vote)
     if found is not None and printable_from is not None and printable_from <= uow.now:
         uow.store(Pollings).put(vote.id, replace(found, edition=found.edition + 1))
 

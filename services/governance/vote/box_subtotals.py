@@ -34,7 +34,8 @@ def _count_papers(subtotal: Subtotal) -> int:
 
 
 def _build_box_subtotal(vote: Vote, polling: Polling, box: Box, sizes: Mapping[int, int]) -> Subtotal:
-    sheet, numbers = box.reading.settled, polling.list_counted_together(box)
+    sheet = box.reading.settled
+    numbers = polling.list_counted_together(box)
     assert sheet is not None, "every box of a counted vote is settled"
     return Subtotal(
         boxes=numbers,

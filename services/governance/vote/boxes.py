@@ -238,7 +238,8 @@ def _build_lists(
     boxes: Sequence[PlannedBox], at_places: Sequence[Collection[UUID]], roll: frozenset[UUID]
 ) -> list[set[UUID]]:
     """Return each box's entitlements: those assigned to it by name, and the unassigned ones at its places."""
-    named, living = [{*each.named} for each in boxes], [{*each} & roll for each in at_places]
+    named = [{*each.named} for each in boxes]
+    living = [{*each} & roll for each in at_places]
     all_named = set[UUID]().union(*named)
     if len(all_named) < sum(map(len, named)):
         raise Invalid("somebody is named for two boxes; take them off one", field="boxes")

@@ -117,7 +117,8 @@ def elect_to_posts(vote: Vote, counts: Counts, votes: Mapping[str, Total]) -> tu
 
 def _join_posts(rule: DecisionRule, posts: Sequence[PostResult]) -> tuple[Elected, RunOff | None]:
     """Combine the results of several posts into one result and one run-off."""
-    results, open_posts = [each.elected for each in posts], [each for each in posts if each.run_off]
+    results = [each.elected for each in posts]
+    open_posts = [each for each in posts if each.run_off]
     joined = msgspec.structs.replace(
         results[0],
         elected=tuple(code for each in results for code in each.elected),

@@ -41,7 +41,8 @@ def find_gone(
     changes = LatestChanges.find(connection, person_ids) if person_ids else {}
     if not changes:
         return {}
-    since, is_by_home = find_roll_time(connection, vote), vote.roll_kind is not RollKind.OWNERS
+    since = find_roll_time(connection, vote)
+    is_by_home = vote.roll_kind is not RollKind.OWNERS
     gone = {}
     for key, change in changes.items():
         departure = change.find_departure(vote.community, since=since)

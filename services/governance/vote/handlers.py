@@ -72,7 +72,8 @@ def edit_draft(command: commands.EditDraft, uow: UnitOfWork) -> VoteReceipt:
 
     Raises: UnknownVote, StaleVersion, UnknownPlace, and the refusals of `drafting.edit`.
     """
-    vote, command = load_for_command(command, uow), _resolve_grid(command, uow)
+    vote = load_for_command(command, uow)
+    command = _resolve_grid(command, uow)
     if _find_community(command.place, uow) != vote.community:
         raise UnknownPlace(place=command.place)
     before = _load_related_votes(command, vote.community, uow, run_off_of=vote.run_off_of)
@@ -121,7 +122,8 @@ def record_study(command: commands.RecordStudy, uow: UnitOfWork) -> VoteReceipt:
 
 def bind_rule(command: commands.BindRule, uow: UnitOfWork) -> VoteReceipt:
     """确定规则: bind a vote to its rule. Raises: UnknownRule, HearingRequired."""
-    vote, rule = load_for_command(command, uow), get_rule(command.rule)
+    vote = load_for_command(command, uow)
+    rule = get_rule(command.rule)
     topic = _find_topic(vote, uow)
     if topic is not None:
         require_decidable(topic, topic.community)
@@ -203,7 +205,8 @@ def freeze_roll(command: commands.FreezeRoll, uow: UnitOfWork) -> VoteReceipt:
 def give_notice(command: commands.GiveNotice, uow: UnitOfWork) -> VoteReceipt:
     """公告: give public notice."""
     vote = load_for_command(command, uow)
-    roll, with_boxes = find_roll(vote, uow), uow.store(Pollings).find_current(vote) is not None
+    roll = find_roll(vote, uow)
+    with_boxes = uow.store(Pollings).find_current(vote) is not None
     return save(
         preparation.give_notice(vote, roll, command, uow.principal, with_boxes=with_boxes, now=uow.now), uow
     )
@@ -319,7 +322,8 @@ def _resolve_grid[Content: commands.VoteContent](content: Content, uow: UnitOfWo
 
     The grid is found by removing segments from the end of the code.
     """
-    code, grids = content.place, uow.store(Grids)
+    code = content.place
+    grids = uow.store(Grids)
     while code and not content.places and grids.get(code) is None:
         code = code.rpartition("-")[0]
     if code in ("", content.place):

@@ -126,7 +126,8 @@ class Slip(Reading, frozen=True, kw_only=True):
     @property
     def misread(self) -> bool:
         """Whether the previous count recorded a different choice."""
-        before, now = (self.earlier[-1].counted if self.earlier else None), self.counted
+        before = self.earlier[-1].counted if self.earlier else None
+        now = self.counted
         return before is not None and now is not None and set(before.choice) != set(now.choice)
 
     @property

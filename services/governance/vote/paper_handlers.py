@@ -72,8 +72,10 @@ def hand_in_paper(command: HandInPaper, uow: UnitOfWork) -> HandInReceipt:
 
 def correct_hand_in(command: CorrectHandIn, uow: UnitOfWork) -> HandInReceipt:
     """更正交票: correct a hand-in. Raises: UnknownVote, and the refusals of `paper.correct_hand_in`."""
-    vote, participations = load(command.vote_id, uow), uow.store(Participations)
-    wrong, right = (vote.id, command.entitlement_id), (vote.id, command.instead or command.entitlement_id)
+    vote = load(command.vote_id, uow)
+    participations = uow.store(Participations)
+    wrong = (vote.id, command.entitlement_id)
+    right = (vote.id, command.instead or command.entitlement_id)
     used = participations.get(wrong)
     moved = paper.correct_hand_in(
         vote,

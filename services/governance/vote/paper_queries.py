@@ -24,7 +24,8 @@ def list_slips(database: Database, principal: Principal, query: ListSlips) -> Sl
 
     Raises: UnknownVote, Forbidden.
     """
-    account, vote_id = require_account(principal), query.vote_id
+    account = require_account(principal)
+    vote_id = query.vote_id
     with database.reading() as connection:
         vote = reads.find_vote(connection, vote_id)
         if vote is None:

@@ -61,7 +61,8 @@ def advance(vote: Vote, uow: UnitOfWork) -> Vote:
 
 def _has_quorum(vote: Vote, uow: UnitOfWork) -> bool:
     """Return whether enough have taken part so far. No secret ballot is opened for that."""
-    roll, connection = load_roll(vote, uow), uow.connection
+    roll = load_roll(vote, uow)
+    connection = uow.connection
     if vote.mode is BallotMode.SECRET:
         return is_quorum_met(vote, roll, (), waiting=Total(heads=count_participations(connection, vote.id)))
     waiting = sum_unentered_papers(connection, vote.id)

@@ -108,7 +108,8 @@ ORDER BY v.drafted_at DESC, v.id, e.entitlement_id
 
 def list_votes(database: Database, query: ListVotes) -> VotePage:
     """Return a public page of votes, newest first. Raises: Invalid, MalformedCursor."""
-    behind, limit = decode(query.cursor), validate_limit(query.limit)
+    behind = decode(query.cursor)
+    limit = validate_limit(query.limit)
     if query.state is not None and query.state not in list(State):
         raise Invalid(field="state", reason="not_one_of_these")
     with database.reading() as connection:
@@ -119,7 +120,9 @@ def list_votes(database: Database, query: ListVotes) -> VotePage:
 
 def list_votes_for_caller(database: Database, principal: Principal, query: ListVotesForCaller) -> VotePage:
     """Return a page of the votes that concern the caller. Raises: Forbidden, Invalid, MalformedCursor."""
-    behind, limit, home = decode(query.cursor), validate_limit(query.limit), principal.scope.get("community")
+    behind = decode(query.cursor)
+    limit = validate_limit(query.limit)
+    home = principal.scope.get("community")
     with database.reading() as connection:
         return reads.read_page_for_account(
             connection, require_account(principal), home=home, behind=behind, limit=limit
@@ -135,7 +138,8 @@ def get_vote(database: Database, query: GetVote) -> VoteView:
 def list_vote_actions(database: Database, principal: Principal, query: ListVoteActions) -> VoteActions:
     """Return the steps that the caller may take with a vote. Raises: UnknownVote."""
     with database.reading() as connection:
-        vote, now = _require_vote(connection, query.vote_id), cell_now(connection)
+        vote = _require_vote(connection, query.vote_id)
+        now = cell_now(connection)
         context = _load_context(connection, vote)
         departed = list_departed(connection, vote) if _is_own_committee(vote, principal) else ()
     return VoteActions(
@@ -174,7 +178,8 @@ def _find_roll(connection: sa.Connection, vote: Vote) -> Roll | None:
 
 def _load_context(connection: sa.Connection, vote: Vote) -> VoteContext:
     topic = _find_topic(connection, vote)
-    objected, polling = reads.count_objections(connection, vote.id), find_polling(connection, vote)
+    objected = reads.count_objections(connection, vote.id)
+    polling = find_polling(connection, vote)
     return VoteContext(
         roll=_find_roll(connection, vote),
         about=match_subjects(vote, topic),
@@ -194,10 +199,8 @@ def list_entitlements(database: Database, principal: Principal, query: ListEntit
     account = require_account(principal)
     with database.reading() as connection:
         vote = _require_vote(connection, query.vote_id)
-        items, polling = (
-            reads.list_entitlements(connection, vote.id, of=account),
-            find_polling(connection, vote),
-        )
+        items = reads.list_entitlements(connection, vote.id, of=account)
+        polling = find_polling(connection, vote)
         own = next((each.entitlement_id for each in items if not each.by_mandate), None)
         return Entitlements(
             vote_id=vote.id,

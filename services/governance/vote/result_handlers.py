@@ -94,7 +94,8 @@ def publish_result(command: commands.PublishResult, uow: UnitOfWork) -> VoteRece
 def recount(command: commands.RecountVote, uow: UnitOfWork) -> VoteReceipt:
     """重新计票: recount a vote. Its slips, or all its boxes, have to be entered again."""
     vote = load_for_command(command, uow)
-    receipt, polling = withdraw_count(vote, command.reason, uow), uow.store(Pollings).find_current(vote)
+    receipt = withdraw_count(vote, command.reason, uow)
+    polling = uow.store(Pollings).find_current(vote)
     if polling is not None:
         reason = (
             command.reason or uow.store(ObjectionStore).find_upheld(vote.id, since=vote.counted_at).reason

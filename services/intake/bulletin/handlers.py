@@ -20,7 +20,8 @@ _DONE = "this has been done already; reload the page"
 
 def set_weights(message: SetWeights, uow: UnitOfWork) -> AssessmentReceipt:
     """Save new weights, or switch scoring off. Raises: Forbidden, Invalid."""
-    inspector, weights = _require_inspector(uow), message.weights
+    inspector = _require_inspector(uow)
+    weights = message.weights
     if weights is not None and sum(astuple(weights)) != FULL_SCORE:
         raise Invalid("the weights must add up to 100", field="weights")
     saved = SavedWeights(command_id=message.command_id, saved_at=uow.now, saved_by=inspector, weights=weights)
@@ -30,7 +31,9 @@ def set_weights(message: SetWeights, uow: UnitOfWork) -> AssessmentReceipt:
 
 def freeze_month(message: FreezeMonth, uow: UnitOfWork) -> AssessmentReceipt:
     """锁定: store a month's bulletin, or put the last one back. Raises: Forbidden, Invalid, Conflict."""
-    inspector, month, current = _require_inspector(uow), message.month, message.bulletin
+    inspector = _require_inspector(uow)
+    month = message.month
+    current = message.bulletin
     if month.day != 1 or not isinstance(current, Bulletin) or to_local_day(current.at) < add_months(month, 1):
         raise Invalid("only a whole month that has ended can be frozen", field="month")
     earlier = uow.store(FrozenMonths).get(month)

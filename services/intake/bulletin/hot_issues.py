@@ -89,7 +89,8 @@ def _select_problems(reading: Reading) -> Query:
     found = sa.select(ELIGIBLE).where(ELIGIBLE.c.case_id == member.case_id).limit(inline(1)).lateral("found")
     case = found.c
     is_new = case.reported_at >= sa.bindparam("since")
-    new, unit = count.filter(is_new), build_group(models.cases, Scope.UNIT, reading.places)
+    new = count.filter(is_new)
+    unit = build_group(models.cases, Scope.UNIT, reading.places)
     main_first = aggregate_order_by(case.case_id, case.aside_at.is_not(None), case.reported_at, case.case_id)
     examples = sa.func.array_agg(main_first).filter(is_new, case.category.is_not(None))
     page = (

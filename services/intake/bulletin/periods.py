@@ -23,7 +23,8 @@ def find_compared(period: Period, *, today: date) -> tuple[Period, Period]:
     the number of days that have passed in it.
     """
     since, until = period
-    length, months = until - since, count_months(period)
+    length = until - since
+    months = count_months(period)
     before = Period(add_months(since, -months) if months else since - length, since)
     first = since - 52 * _WEEK if length == _WEEK else add_months(since, -12)
     last_year = Period(first, add_months(first, months) if months else first + length)

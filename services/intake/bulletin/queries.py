@@ -81,7 +81,8 @@ def get_assessment(database: Database, principal: Principal, _query: GetAssessme
     if not get_visibility(principal).district:
         raise Forbidden
     with database.reading() as connection:
-        weights, months = load_weights(connection), list_frozen_months(connection)
+        weights = load_weights(connection)
+        months = list_frozen_months(connection)
     return Assessment(weights=weights, offered=OFFERED_WEIGHTS, frozen_months=months)
 
 
@@ -97,11 +98,9 @@ def _read_bulletin(reading: Reading) -> Bulletin:
         ComparedPeriod(**each._asdict(), results=_read_district(reading, each))
         for each in find_compared(period, today=to_local_day(reading.now))
     )
-    results, weights, unit_counters = (
-        _read_district(reading),
-        load_weights(connection),
-        reading.load_counters(Scope.UNIT),
-    )
+    results = _read_district(reading)
+    weights = load_weights(connection)
+    unit_counters = reading.load_counters(Scope.UNIT)
     groups = read_groups(reading, Period(before.since, before.until))
     return Bulletin(
         **period._asdict(),
@@ -134,11 +133,9 @@ def _read_current_units(reading: Reading) -> Units:
 
 def _list_changes(reading: Reading, stored: Bulletin) -> tuple[ChangedResults, ...]:
     """Return the district and the units whose counts are no longer the stored ones."""
-    rows, current, empty = (
-        list_rows(stored.units),
-        list_rows(_read_current_units(reading)),
-        compute_results({}),
-    )
+    rows = list_rows(stored.units)
+    current = list_rows(_read_current_units(reading))
+    empty = compute_results({})
     was = {WHOLE_DISTRICT: stored.results} | {each.code: each.results for each in rows}
     now = {WHOLE_DISTRICT: _read_district(reading)} | {each.code: each.results for each in current}
     names = {WHOLE_DISTRICT: stored.district} | {each.code: each.name for each in (*current, *rows)}

@@ -77,7 +77,9 @@ def read_overdue(reading: Reading) -> Overdue:
     )
     found = execute_unprepared(reading.connection, query, reading.period._asdict()).all()
     private = find_private(reading.connection, [row.case_id for row in found if row.is_open])
-    late, still_open, numbers = Counter[str](), Counter[str](), defaultdict[str, list[CaseNumber]](list)
+    late = Counter[str]()
+    still_open = Counter[str]()
+    numbers = defaultdict[str, list[CaseNumber]](list)
     for row in found:
         late_departments = set(row.missed_by)
         if row.is_late:

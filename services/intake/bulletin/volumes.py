@@ -64,7 +64,8 @@ def read_inflow(reading: Reading, without_unit: Mapping[str, int]) -> Inflow:
             sources[Source.CITY] += count
             ticket_sources[ticket_source] += count
             kinds[kind] += count
-    unassigned, spot = compute_ratio(REPORTED, without_unit).numerator, without_unit.get("spot", 0)
+    unassigned = compute_ratio(REPORTED, without_unit).numerator
+    spot = without_unit.get("spot", 0)
     closed = valid[State.CLOSED] + valid[State.ARCHIVED]
     volume = Volume(
         received=valid.total() + invalid.total(),

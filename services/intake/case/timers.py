@@ -76,7 +76,8 @@ def enforce_limits(database: Database) -> int:
 def complete_waits(database: Database) -> None:
     """Compute the time limits that a migration has left empty, because migrations have no calendar."""
     with database.writing(Context.for_system()) as uow:
-        waits, calendar = uow.store(WaitStore), uow.store(WorkingYears).calendar
+        waits = uow.store(WaitStore)
+        calendar = uow.store(WorkingYears).calendar
         cases = uow.store(CaseStore).lock_where(_WITH_OPEN_WAIT, {})
         waits.prefetch(case.case_id for case in cases)
         for case in cases:

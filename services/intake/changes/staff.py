@@ -30,7 +30,8 @@ def apply_staff_change(event: AccountOpened, uow: UnitOfWork) -> None:
     """Release a mediator who has left the lead, and stop waiting for a former grid worker's answers."""
     if event.roles == (Role.RESIDENT,):
         return
-    store, ids = uow.store(CaseStore), uow.connection.scalars(_HELD, {"account": event.account_id}).all()
+    store = uow.store(CaseStore)
+    ids = uow.connection.scalars(_HELD, {"account": event.account_id}).all()
     store.prefetch(ids)
     absence = Absence(person_id=event.account_id, cause=None if event.roles else AbsenceCause.LEFT_POST)
     for found in filter(None, map(store.get, ids)):

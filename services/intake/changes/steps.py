@@ -45,7 +45,8 @@ def note_absence(case: Case, absence: Absence, *, tells_lead: bool, now: datetim
     changed = sorted({*list_absences(noted)} ^ {*list_absences(case)}, key=lambda each: each.part)
     if not changed or case.state not in STILL_OPEN:
         return Outcome(noted, (), ())
-    part, news = changed[0].part, _NEWS.get(absence.cause, AbsenceNews.LEFT)
+    part = changed[0].part
+    news = _NEWS.get(absence.cause, AbsenceNews.LEFT)
     if part == REPORTER:
         # Only the dispatcher ends the wait for a secret reporter.
         is_awaited = case.state is State.AWAITING_REPORTER and is_secret(case)
@@ -78,7 +79,8 @@ def note_alarm_news(case: Case, news: AlarmNews, *, by: WatchRole | None, now: d
 
 def return_to_window(case: Case, *, now: datetime) -> Outcome | None:
     """Stop waiting for a dead applicant's papers, and let the window decide; None for any other case."""
-    row, application = find_timer_row(case, Step.RETURN_TO_WINDOW, now), get_application(case)
+    row = find_timer_row(case, Step.RETURN_TO_WINDOW, now)
+    application = get_application(case)
     if row is None or application is None:
         return None
     record = replace(get_record(case), application=replace(application, to_check=True), waits_until=None)

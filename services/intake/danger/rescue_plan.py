@@ -92,11 +92,13 @@ def rescue_beside_repair(
             rescue_of=case.case_id,
         ),
     )
-    new, evidence = inheritance.restrict_if_quoting(new, case), splitting.list_report_evidence(case)
+    new = inheritance.restrict_if_quoting(new, case)
+    evidence = splitting.list_report_evidence(case)
     if case.is_complaint:
         # Kind and place, without the accusation.
         kind = case.current_alarm.kind or rescuer.name
-        new, evidence = new.with_changes(text=kind, redaction=Redaction(text=kind), accusation=None), ()
+        new = new.with_changes(text=kind, redaction=Redaction(text=kind), accusation=None)
+        evidence = ()
     reported = splitting.record_second(new, case, second.grid, evidence, now=now)
     repair = later_danger.add_link(step, new)._replace(
         case=case.with_danger(rescue_id=new.case_id).with_changes(split_with=(*case.split_with, new.case_id))

@@ -51,7 +51,8 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
             )
         return step
     step = move_to_mention(step, before, uow)
-    case, recogniser = step.case, get_recogniser(uow)
+    case = step.case
+    recogniser = get_recogniser(uow)
     is_rescue = recogniser.is_rescue(case.classification.category, None)
     if is_chosen and not is_rescue and case.danger.rescue_of is not None:
         raise Invalid(
@@ -90,7 +91,8 @@ def merge_back(case: Case, uow: UnitOfWork) -> CaseReceipt | None:
     """If a case is a rescue that was called off and has ended, merge it into the repair that it came from."""
     if case.danger.rescue_of is None or not rescue_plan.is_called_off(case):
         return None
-    repair, merged = load_for_command(uow, case.danger.rescue_of), uow.store(MergedStore)
+    repair = load_for_command(uow, case.danger.rescue_of)
+    merged = uow.store(MergedStore)
     if repair.ending.aside_at:
         return None
     merged.put(repair.case_id, (*(merged.get(repair.case_id) or ()), case.case_id))

@@ -39,7 +39,8 @@ def save_rules(save: SaveDangerRules, uow: UnitOfWork) -> DangerRulesReceipt:
     compile_rules(save.rules)
     traits = _load_traits(save.rules, uow)
     lock_versions(uow.connection)
-    versions, latest = uow.store(RuleVersions), read_latest_version(uow.connection)
+    versions = uow.store(RuleVersions)
+    latest = read_latest_version(uow.connection)
     # Earlier commands of this batch are not in the table yet.
     while versions.get(latest + 1) is not None:
         latest += 1

@@ -65,7 +65,8 @@ def escalate_all(database: Database) -> None:
         )
         if not waiting:
             return
-        levels, now = load_duty_list(connection).levels, cell_now(connection)
+        levels = load_duty_list(connection).levels
+        now = cell_now(connection)
     if due := [case.case_id for case in waiting if escalation.escalate(case, levels, now=now)]:
         with database.writing(Context.for_system()) as uow:
             for case in uow.store(CaseStore).lock_unlocked(list(due)):

@@ -72,7 +72,8 @@ def finish_erasure(database: Database, context: Context, query: FinishErasure) -
     """Finish erasures: delete their wording, and the hashes of their cases' texts."""
     records = (query.record, *(query.others or ()))
     with database.writing(context) as uow:
-        store, case_ids = uow.store(ErasureStore), set[str]()
+        store = uow.store(ErasureStore)
+        case_ids = set[str]()
         store.prefetch([each.erasure_id for each in records])
         for record in records:
             erasure = store.get(record.erasure_id)
@@ -92,7 +93,9 @@ def finish_erasure(database: Database, context: Context, query: FinishErasure) -
 
 def _erase(erasure: Erasure, marks: Sequence[Mark], uow: UnitOfWork) -> tuple[Mark, ...]:
     """Black out a case's texts and remove the erasure's file; return the marks of what is blacked out."""
-    connection, case_id, store = uow.connection, erasure.case_id, uow.store(CaseStore)
+    connection = uow.connection
+    case_id = erasure.case_id
+    store = uow.store(CaseStore)
     before = store.get(case_id)
     assert before is not None, "no case is ever deleted"
     sealed = seals.load_sealed_documents(connection, before)

@@ -88,7 +88,8 @@ def _load_with_related(connection: sa.Connection, case_ids: set[UUID]) -> list[C
 
 def _add_related_ids(case_ids: Iterable[UUID], cases: Collection[Case]) -> set[UUID]:
     """Return the ids together with those of all related cases."""
-    reached, groups = set(case_ids), [_list_linked_ids(each) for each in cases]
+    reached = set(case_ids)
+    groups = [_list_linked_ids(each) for each in cases]
     while more := {each for group in groups if group & reached for each in group} - reached:
         reached |= more
     return reached

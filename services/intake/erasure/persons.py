@@ -46,7 +46,8 @@ def erase_person(database: Database, context: Context, query: ErasePerson) -> bo
     Erasure in the person's own open cases is postponed, so that a deletion cannot remove text from a running
     inquiry. Erasure in other people's open dangers is postponed too.
     """
-    person, known = query.person, query.person.wording or Wording()
+    person = query.person
+    known = query.person.wording or Wording()
     with database.writing(context) as uow, allow_scans(uow.connection):
         own = CaseStore.read(uow.connection, _OWN, {"accounts": list_accounts(person)})
         named = CaseStore.fetch(uow.connection, _NAMED, {"accounts": list_accounts(person)})

@@ -48,7 +48,8 @@ def propose(command: ProposeErasure, uow: UnitOfWork) -> ErasureReceipt:
     This does not check that the passage occurs in the case, because a refusal would reveal the content of an
     address that the caller may not read.
     """
-    case, principal = load_for_command(uow, command.case_id), uow.principal
+    case = load_for_command(uow, command.case_id)
+    principal = uow.principal
     _authorize(principal, case)
     if command.cause not in CAUSES:
         raise Invalid("not one of the choices", field="cause")
@@ -81,7 +82,8 @@ def _parse_wording(command: ProposeErasure, case: Case) -> Wording | None:
 
 def decide(command: DecideErasure, uow: UnitOfWork) -> ErasureReceipt:
     """Queue a proposed erasure, or decline it. Raises: NotFound, Forbidden, Conflict."""
-    erasure, principal = uow.store(ErasureStore).get(command.erasure_id), uow.principal
+    erasure = uow.store(ErasureStore).get(command.erasure_id)
+    principal = uow.principal
     if erasure is None:
         raise NotFound
     case = load_for_command(uow, erasure.case_id)

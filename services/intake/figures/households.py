@@ -18,7 +18,9 @@ def _select_counts(places: Regrouping) -> Query:
 
     A merged report counts in its own community, and for the category of its main case.
     """
-    c, figure, main = cases.c, figures.cases.c, figures.cases.alias("main")
+    c = cases.c
+    figure = figures.cases.c
+    main = figures.cases.alias("main")
     community = places.build_community(figure.grid, figure.community).label("community")
     first = (
         sa.select(HOUSEHOLD.label("household"), community, c.case_id.label("main_id"), c.master_id)

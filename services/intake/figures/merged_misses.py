@@ -64,7 +64,8 @@ def carry_over_misses(database: Database) -> None:
         if not late_report:
             return
         for locked in uow.store(CaseStore).lock_unlocked(list(late_report)):
-            main, entries = locked, uow.store(Timeline).timeline_of(locked)
+            main = locked
+            entries = uow.store(Timeline).timeline_of(locked)
             own = reduce(Tally.with_entry, entries, _start_tally(entries[0]))
             for miss in _find_misses(reads.load_timeline(uow.connection, late_report[main.case_id])):
                 if main.state in _TAKING_OVER and miss.department not in own.missed_by:

@@ -74,7 +74,8 @@ def _select_changes(since: date, until: date) -> sa.CTE:
     figures must not link a confidential report to another report. So its rating replaces no return visit, and
     no rating counts for a lead or category if either report is confidential.
     """
-    verdict, main = _select_verdicts(since).subquery().c, models.cases.alias().c
+    verdict = _select_verdicts(since).subquery().c
+    main = models.cases.alias().c
     homes = (
         sa.select(*verdict, build_household_key(verdict.main_id).label("home"))
         .where(c.case_id == verdict.case_id)
@@ -85,7 +86,8 @@ def _select_changes(since: date, until: date) -> sa.CTE:
     rank = sa.func.row_number().over(
         partition_by=(homes.main_id, homes.home), order_by=(is_secret, homes.at.desc(), homes.case_id)
     )
-    is_added, is_open = homes.satisfied.is_not(None), sa.and_(~is_secret, main.grid != inline(NO_PLACE))
+    is_added = homes.satisfied.is_not(None)
+    is_open = sa.and_(~is_secret, main.grid != inline(NO_PLACE))
     row = (
         sa.select(
             f.case_id,

@@ -81,7 +81,8 @@ def get_procedure_counts(
 
     Raises: Forbidden, Invalid.
     """
-    visibility, community = get_visibility(principal), query.community
+    visibility = get_visibility(principal)
+    community = query.community
     if not (visibility.district or (community is not None and community == visibility.community)):
         raise Forbidden
     since, until = map(get_day_start, parse_period(query.since, query.until))

@@ -49,11 +49,13 @@ def get_figures(database: Database, context: Context, query: GetFigures) -> view
     A grid's figures describe a single worker, so only supervising roles may see them. Raises: Invalid,
     Forbidden.
     """
-    scope, principal = _parse_scope(query.scope), context.principal
+    scope = _parse_scope(query.scope)
+    principal = context.principal
     if scope in {Scope.GRID, Scope.UNIT} and (principal is None or not principal.has(*_MAY_SEE_GRIDS)):
         raise Forbidden
     with database.reading() as connection:
-        now, calendar = cell_now(connection), read_calendar(connection)
+        now = cell_now(connection)
+        calendar = read_calendar(connection)
         period = _parse_period(query, today=to_local_day(now))
         working_days = count_working_days(period.since, period.last, calendar)
         cut_on = query.cut_on if scope is Scope.COMMUNITY else None
@@ -145,7 +147,8 @@ def build_figure_condition(
     connection: Connection, query: TableFilters, figure: str, *, now: datetime
 ) -> FigureCondition:
     """Return the SQL that selects the cases behind a figure. Raises: Invalid."""
-    formula, period = _parse_formula(figure), _parse_period(query, today=to_local_day(now))
+    formula = _parse_formula(figure)
+    period = _parse_period(query, today=to_local_day(now))
     scope = _parse_scope(query.scope or Scope.DISTRICT)
     added = reads.build_contribution(
         scope, query.group or WHOLE_DISTRICT, formula, period, load_regrouping(connection), now=now

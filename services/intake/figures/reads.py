@@ -62,7 +62,8 @@ SELECT code, parent FROM places WHERE tier = 'grid' AND (
     AND EXISTS (SELECT FROM figure_sum WHERE scope = 'grid' AND grp = code AND day >= :since AND day < :until)
 ) ORDER BY code
 """)
-_MAX_DAYS, _YEARS = 366, range(2000, 3000)
+_MAX_DAYS = 366
+_YEARS = range(2000, 3000)
 _MIN_MONTH, _INTO_THE_NEXT = timedelta(days=28), timedelta(days=31)
 
 
@@ -157,10 +158,8 @@ def _count_units(
     connection: Connection, period: Period, places: Regrouping, now: datetime
 ) -> dict[str, dict[str, int]]:
     """Count each unit's cases by the rules of `list_contributions`. Units have no stored sums."""
-    names, keys = (
-        (*COUNTERS, OVERDUE),
-        (f.department, places.build_community(f.grid, f.community), f.missed_by),
-    )
+    names = (*COUNTERS, OVERDUE)
+    keys = (f.department, places.build_community(f.grid, f.community), f.missed_by)
     sums = (sa.func.coalesce(sa.func.sum(add_counters((name,), now)), inline(0)) for name in names)
     query = sa.select(*keys, sa.func.count(), *sums).where(IS_IN_PERIOD).group_by(*keys)
     found = defaultdict[str, Counter[str]](Counter)

@@ -24,7 +24,8 @@ MAX_DAYS = 31
 f = models.cases.c
 _NOW = sa.bindparam("now", type_=f.due_at.type)
 _NOTHING = inline("")
-_REPORTED, _STATE = f.headline + f.others, text_at(f.tally, "state")
+_REPORTED = f.headline + f.others
+_STATE = text_at(f.tally, "state")
 _HEADLINE = {
     "reported": _REPORTED,
     "closed": _REPORTED * sa.cast(is_one_of(_STATE, (State.CLOSED, State.ARCHIVED)), sa.Integer),

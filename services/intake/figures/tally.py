@@ -321,7 +321,8 @@ def list_contributions(tally: Tally) -> Iterator[tuple[Scope, str, dict[str, int
     A missed limit counts for the department that missed it, and for the case's places and category. A
     department that takes the case over is judged by its own limit.
     """
-    counters, misses = compute_counters(tally), tally.misses
+    counters = compute_counters(tally)
+    misses = tally.misses
     for scope, group in _list_groups(tally):
         is_missed = group in misses if scope is Scope.DEPARTMENT else bool(misses)
         yield scope, group, counters | MISSED if is_missed else counters

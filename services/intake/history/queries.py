@@ -49,7 +49,8 @@ def list_case_history(database: Database, principal: Principal, query: ListCaseH
             for each in _select_cases(query, visibility)
             for case in CaseStore.fetch(connection, each, params)
         }
-        waits, now = WaitStore.find(connection, list(found)), cell_now(connection)
+        waits = WaitStore.find(connection, list(found))
+        now = cell_now(connection)
     homes = {each.person_id: each.household for each in query.subject.residents}
     entries = [
         _build_entry(case, waits.get(case.case_id), homes, now)
@@ -71,7 +72,8 @@ def _select_cases(query: ListCaseHistory, visibility: Visibility) -> list[Query]
 
     living = tuple(each for each in query.subject.residents if not each.open_only)
     listed = list_conditions(replace(query.subject, residents=living))
-    newest, wanted = CaseStore.select().order_by(c.reported_at.desc(), c.case_id.desc()), query.range
+    newest = CaseStore.select().order_by(c.reported_at.desc(), c.case_id.desc())
+    wanted = query.range
     past = newest.where(~IS_OPEN).limit(wanted.limit)
     if wanted.before is not None:
         past = past.where(sa.tuple_(c.reported_at, c.case_id) < (wanted.before.at, wanted.before.id))
@@ -85,7 +87,8 @@ def _select_cases(query: ListCaseHistory, visibility: Visibility) -> list[Query]
 def _build_entry(
     case: Case, wait: Wait | None, homes: Mapping[UUID, str | None], now: datetime
 ) -> HistoryEntry:
-    application, decision = get_application(case), get_decision(case)
+    application = get_application(case)
+    decision = get_decision(case)
     is_open = case.ending.closed_at is None and case.ending.aside_at is None
     is_application = case.procedure is Procedure.APPLICATION
     return HistoryEntry(

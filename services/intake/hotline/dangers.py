@@ -102,7 +102,8 @@ def _get_or_report_numbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Tick
 
     If the ticket's row was reported as a danger before it had a number, the ticket is attached to that case.
     """
-    row, earlier = command.row, uow.store(RaisedDangers).get(command.fingerprint)
+    row = command.row
+    earlier = uow.store(RaisedDangers).get(command.fingerprint)
     if earlier is not None and uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket)) is None:
         case = load_for_command(uow, earlier.case_id)
         is_recent = is_live(case) or uow.now - case.report.reported_at < _CORRECTED_WITHIN
@@ -118,7 +119,8 @@ def _get_or_report_unnumbered(command: RaiseTicketDanger, uow: UnitOfWork) -> Ti
     If the row repeats the number of a ticket at the same place, that ticket's case is returned. Otherwise a
     new case is reported.
     """
-    row, store = command.row, uow.store(RaisedDangers)
+    row = command.row
+    store = uow.store(RaisedDangers)
     if (known := uow.store(tickets.Tickets).get(normalise_ticket_number(row.ticket))) is not None:
         address = load_for_command(uow, known.case_id).place.address
         is_nowhere = not (row.address or row.mention) and row.grid == UNKNOWN_PLACE

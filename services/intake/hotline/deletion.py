@@ -37,7 +37,8 @@ _HISTORICAL = (
 def erase_in_questions(person: DeletedPerson, uow: UnitOfWork) -> None:
     """Black out the person's own questions, and those that contain one of their numbers."""
     known = person.wording or Wording()
-    store, accounts = uow.store(Questions), list_accounts(person)
+    store = uow.store(Questions)
+    accounts = list_accounts(person)
     patterns = [f"%{each.lower()}%" for each in known.numbers]
     for each in store.lock_where(_QUESTIONS, {"accounts": accounts, "patterns": patterns}):
         wording = add_stated_wording(known, each.text) if each.caller in accounts else known
@@ -49,7 +50,8 @@ def erase_in_questions(person: DeletedPerson, uow: UnitOfWork) -> None:
 
 def erase_in_history(person: DeletedPerson, uow: UnitOfWork) -> None:
     """Black out names in historical cases. Their numbers were already masked by the import."""
-    connection, known = uow.connection, person.wording or Wording()
+    connection = uow.connection
+    known = person.wording or Wording()
     for name in list_distinct_names(person, known):
         params = {
             "keys": list_index_keys(normalise(name)),

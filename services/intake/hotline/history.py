@@ -145,7 +145,8 @@ def search_history(database: Database, principal: Principal, query: FindHistory)
     The hotline searches the whole district. Raises: Forbidden, Invalid.
     """
     readers = UNRESTRICTED.rules.reads
-    sees, places = get_visibility(principal).narrow_to(readers), get_location_visibility(principal)
+    sees = get_visibility(principal).narrow_to(readers)
+    places = get_location_visibility(principal)
     if not (sees.district or sees.calls or sees.community):
         raise Forbidden
     terms = parse_search(query.q)

@@ -94,7 +94,8 @@ def record_question(command: RecordQuestion, uow: UnitOfWork) -> QuestionReceipt
 
     Raises: Forbidden, Conflict, Invalid.
     """
-    principal, store = uow.principal, uow.store(Questions)
+    principal = uow.principal
+    store = uow.store(Questions)
     _check_takes_calls(principal)
     if store.get(command.question_id) is not None:
         raise Conflict(question_id=str(command.question_id))
@@ -142,7 +143,8 @@ def withdraw_answer(command: WithdrawQuestion, uow: UnitOfWork) -> QuestionRecei
 
     Staff may mark the questions of their own desk. The hotline may also mark any shared question.
     """
-    principal, store = uow.principal, uow.store(Questions)
+    principal = uow.principal
+    store = uow.store(Questions)
     _check_takes_calls(principal)
     found = store.get(command.question_id)
     if found is None or not _can_manage(principal, found):

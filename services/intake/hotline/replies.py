@@ -40,10 +40,8 @@ def confirm_replies(command: ConfirmReplies, uow: UnitOfWork) -> ReplyReceipts:
     """
     if not uow.principal.has(Role.HOTLINE):
         raise Forbidden
-    connection, texts = (
-        uow.connection,
-        {each.case_id: clean_text(each.text, "text") for each in command.items},
-    )
+    connection = uow.connection
+    texts = {each.case_id: clean_text(each.text, "text") for each in command.items}
     if not all(texts.values()):
         raise Invalid(field="text", reason="required")
     connection.execute(_ALONE)
@@ -51,8 +49,10 @@ def confirm_replies(command: ConfirmReplies, uow: UnitOfWork) -> ReplyReceipts:
     seen = build_views(connection, found, uow.principal).items
     if len(seen) < len(texts):
         raise NotFound
-    records, read = load_records(connection, seen), {each.case_id: each for each in command.items}
-    last, rows = connection.scalar(_LAST) or 0, list[Reply]()
+    records = load_records(connection, seen)
+    read = {each.case_id: each for each in command.items}
+    last = connection.scalar(_LAST) or 0
+    rows = list[Reply]()
     for ticket in seen:
         record, entry = records[ticket.case_id], read[ticket.case_id]
         if (entry.basis, entry.follows) == (record.basis, record.latest_sequence):
@@ -107,7 +107,8 @@ def settle_tickets(database: Database) -> None:
 
 
 def _select_todos(principal: Principal) -> Iterator[Query]:
-    listing, waiting = build_listing(get_visibility(principal), Filters()), select_waiting()
+    listing = build_listing(get_visibility(principal), Filters())
+    waiting = select_waiting()
     query = select_cases(TodoKind.TICKET_REPLY, listing, since=waiting.c.state_since, due_at=tickets.c.due_at)
     yield query.join(tickets, tickets.c.case_id == cases.c.case_id).join(
         waiting, waiting.c.case_id == cases.c.case_id

@@ -43,7 +43,8 @@ def list_replies(database: Database, principal: Principal, query: ListRepliesToC
         of_page = equals_any(tickets.c.case_id, {each.case_id for each in page})
         found = Tickets.fetch(connection, Tickets.select().where(of_page).order_by(tickets.c.due_at))
         items = build_views(connection, found, principal).items
-        records, by_case = load_records(connection, items), {each.case_id: each for each in found}
+        records = load_records(connection, items)
+        by_case = {each.case_id: each for each in found}
     # A reply without a ticket was overtaken by a return that took the ticket to a new case. It is outdated.
     kept = (each for each in page if each.case_id in records)
     views = tuple(_build_view(each, by_case[each.case_id], records[each.case_id]) for each in kept)

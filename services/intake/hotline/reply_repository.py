@@ -104,7 +104,8 @@ def select_standings(of_tickets: Condition) -> sa.Subquery:
 
 def load_records(connection: Connection, found: Sequence[TicketCase]) -> dict[UUID, ReplyRecord]:
     """Return what has been replied to each of the tickets that a caller sees, by case id."""
-    by_id, confirmed = {each.case_id: each for each in found}, defaultdict[UUID, list[Reply]](list)
+    by_id = {each.case_id: each for each in found}
+    confirmed = defaultdict[UUID, list[Reply]](list)
     query = Replies.select().where(equals_any(replies.c.case_id, by_id)).order_by(replies.c.sequence.desc())
     for each in Replies.fetch(connection, query):
         confirmed[each.case_id].append(each)

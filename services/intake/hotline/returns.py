@@ -123,7 +123,8 @@ def _resume(case_id: UUID, outcome: ReturnOutcome, due_at: datetime | None, uow:
     """Put a case back to work. It gets the deadline first, so that a new order is offered with it."""
     case = load_for_command(uow, case_id)
     advance_deadline(_load_main(case, uow) if outcome is ReturnOutcome.ADDED else case, due_at, uow)
-    case, actor = load_for_command(uow, case_id), _get_actor(uow)
+    case = load_for_command(uow, case_id)
+    actor = _get_actor(uow)
     if outcome is ReturnOutcome.REOPENED:
         save(return_visit.reopen_for_city(case, RETURNED, actor), uow)
     elif outcome is ReturnOutcome.RESTORED:

@@ -167,7 +167,8 @@ def import_ticket(command: ImportTicket, uow: UnitOfWork) -> TicketReceipt:
     """Report a case for a ticket that has none yet. Raises: Forbidden, and whatever a report raises."""
     if not uow.principal.has(Role.HOTLINE):
         raise Forbidden
-    key, store = normalise_ticket_number(clean_text(command.ticket, "ticket")), uow.store(Tickets)
+    key = normalise_ticket_number(clean_text(command.ticket, "ticket"))
+    store = uow.store(Tickets)
     if (known := store.get(key)) is not None and not _renumber(known, command, store):
         return TicketReceipt(case_id=known.case_id, new=False)
     receipt = report(build_report(command, now=uow.now), uow)
@@ -227,7 +228,8 @@ def _renumber(known: Ticket, command: ImportTicket, store: Tickets) -> bool:
     if command.displaces is msgspec.UNSET or command.displaces.case_id != known.case_id:
         return False
     number = clean_text(command.displaces.ticket, "ticket")
-    key, former = normalise_ticket_number(number), (*known.former_numbers, known.number)
+    key = normalise_ticket_number(number)
+    former = (*known.former_numbers, known.number)
     if store.get(key) is not None:
         return False
     store.put(key, msgspec.structs.replace(known, key=key, number=number, former_numbers=former))

@@ -44,7 +44,8 @@ def remind_all(database: Database) -> None:
 
 def _list_due_news(wait: Wait, now: datetime) -> list[IncidentNews]:
     """Return the reminders that are due for a wait: one when it begins, and one a day once it is overdue."""
-    last, first = wait.incident.reminded_at, _choose_first_news(wait)
+    last = wait.incident.reminded_at
+    first = _choose_first_news(wait)
     news = [first] if first and is_due_once(wait.since, reminded_at=last, now=now) else []
     return [*news, _OVERDUE[wait.kind]] if is_due_daily(wait.due_at, reminded_at=last, now=now) else news
 

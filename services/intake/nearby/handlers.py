@@ -40,13 +40,15 @@ def unfollow(command: commands.UnfollowCase, uow: UnitOfWork) -> CaseReceipt:
 
 def urge(command: commands.UrgeCase, uow: UnitOfWork) -> CaseReceipt:
     """催办: urge an overdue case."""
-    joined, wait = _load(uow, command.case_id), uow.store(WaitStore).get(command.case_id)
+    joined = _load(uow, command.case_id)
+    wait = uow.store(WaitStore).get(command.case_id)
     return save(urging.urge(joined, wait, command, uow.principal, now=uow.now), uow)
 
 
 def release_picture(command: commands.ReleasePicture, uow: UnitOfWork) -> CaseReceipt:
     """公开照片: show a photo of a public matter to anybody."""
-    case, categories = load_for_command(uow, command.case_id), load_public_meanings(uow.connection)
+    case = load_for_command(uow, command.case_id)
+    categories = load_public_meanings(uow.connection)
     return save(publicity.release_picture(case, command, uow.principal, categories, now=uow.now), uow)
 
 
@@ -54,7 +56,8 @@ def save_categories(command: commands.SavePublicCategories, uow: UnitOfWork) -> 
     """Save a new version of the list of public categories. Raises: Forbidden, NeverPublic, StaleVersion."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
-    latest, eligible = lock_latest_list(uow).version, index_meanings(list_eligible(uow.connection))
+    latest = lock_latest_list(uow).version
+    eligible = index_meanings(list_eligible(uow.connection))
     if command.expected_version not in (None, latest):
         raise StaleVersion(expected=command.expected_version, actual=latest)
     chosen = tuple(sorted({*command.categories}))

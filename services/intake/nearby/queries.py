@@ -55,7 +55,8 @@ def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
     if query.grid or query.community:
         within = c.grid == query.grid if query.grid else c.community == query.community
     with database.reading() as connection:
-        now, categories = cell_now(connection), load_public_meanings(connection)
+        now = cell_now(connection)
+        categories = load_public_meanings(connection)
         params = {
             "categories": sorted(categories),
             "meanings": list_meaning_keys(categories),
@@ -72,7 +73,8 @@ def list_matters(database: Database, query: ListPublicMatters) -> PublicMatters:
 def get_matter(database: Database, query: GetPublicMatter) -> PublicMatters:
     """Return a public matter, or the one that it was merged into. Raises: NotFound."""
     with database.reading() as connection:
-        case, categories = reads.find_case(connection, query.case_id), load_public_meanings(connection)
+        case = reads.find_case(connection, query.case_id)
+        categories = load_public_meanings(connection)
         if case and is_public(case, categories) and (main_id := reads.find_main_id(connection, case)):
             case = reads.find_case(connection, main_id)
         if case is None or not is_public_matter(case, categories):
@@ -85,7 +87,8 @@ def get_following(database: Database, principal: Principal, query: GetMatterFoll
     """Return the caller's relation to a public matter, such as following it. Raises: NotFound."""
     account = principal.account
     with database.reading() as connection:
-        case, now = _load_public_case(connection, query.case_id), cell_now(connection)
+        case = _load_public_case(connection, query.case_id)
+        now = cell_now(connection)
         wait = WaitStore.find(connection, [case.case_id]).get(case.case_id)
         own = connection.execute(_OWN_ENTRY, {"case_id": case.case_id, "account_id": account}).one_or_none()
         if own is not None and case.case_id in find_joined_in_secret(connection, principal):
@@ -105,7 +108,8 @@ def get_following(database: Database, principal: Principal, query: GetMatterFoll
 def get_categories(database: Database, _query: GetPublicCategories) -> PublicCategories:
     """Return the list of public categories."""
     with database.reading() as connection:
-        latest, eligible = load_latest_list(connection), list_eligible(connection)
+        latest = load_latest_list(connection)
+        eligible = list_eligible(connection)
     return PublicCategories(
         version=latest.version,
         categories=tuple(each.code for each in eligible if latest.includes(each)),
@@ -124,7 +128,8 @@ def _load_public_case(connection: Connection, case_id: UUID) -> Case:
 
 def _build_views(connection: Connection, cases: Sequence[Case], now: datetime) -> tuple[PublicMatter, ...]:
     ids = [each.case_id for each in cases]
-    waits, support = WaitStore.find(connection, ids), reads.load_support_by_case(connection, ids, None)
+    waits = WaitStore.find(connection, ids)
+    support = reads.load_support_by_case(connection, ids, None)
     households = count_households(connection, ids)
     return tuple(
         _build_view(

@@ -34,7 +34,8 @@ def write(case: Case, command: AddNote, principal: Principal, *, now: datetime) 
     """Validate and return a new note by a member of staff. Raises: NotFound, Invalid."""
     if not is_staff_for(principal, case.access_scope):
         raise NotFound
-    text, writer = clean_text(command.text, "text"), require_account_id(principal)
+    text = clean_text(command.text, "text")
+    writer = require_account_id(principal)
     if not 1 <= len(text) <= MAX_TEXT_LENGTH:
         raise Invalid(f"1 to {MAX_TEXT_LENGTH} characters", field="text")
     if command.to == writer:

@@ -194,7 +194,8 @@ def _is_letter(text: str) -> bool:
 
 
 def _parse_rules(rules: DangerRules) -> Iterator[tuple[DangerRule, Line]]:
-    lists, size = {normalise(each.name).strip(): split_alternatives(each.words) for each in rules.lists}, 0
+    lists = {normalise(each.name).strip(): split_alternatives(each.words) for each in rules.lists}
+    size = 0
     for rule in rules.rules:
         for number, text in enumerate(rule.lines, start=1):
             try:

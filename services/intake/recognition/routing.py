@@ -72,7 +72,8 @@ class Routing:
 
     def _follow(self, code: str, traits: Mapping[str, Traits], usual: Purpose | None) -> str | None:
         """Return the category that stands for a saved code; `usual` is the built-in rule's purpose."""
-        then, now = traits[code], self._in_force.get(code)
+        then = traits[code]
+        now = self._in_force.get(code)
         is_same = now is not None and now.traits.meaning == then.meaning
         # One category may have had several purposes, of which the rule meant one.
         held = next((each for each in (usual, Purpose.RESCUE, *DANGERS) if each in then.purposes), None)

@@ -34,7 +34,8 @@ def read_examples() -> Iterator[Example]:
 
 def learn(samples: Sequence[Example]) -> dict[str, float]:
     """Train the model and return each feature's weight. The result is deterministic."""
-    scales, order = _compute_feature_scales(samples), list(samples)
+    scales = _compute_feature_scales(samples)
+    order = list(samples)
     weights: dict[str, float] = defaultdict(float)
     rng = random.Random(0)  # noqa: S311 - it only orders the examples
     for _ in range(_ROUNDS):

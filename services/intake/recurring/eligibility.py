@@ -29,7 +29,8 @@ def _select_eligible() -> sa.Subquery:
     matters; such a case `is_private`. Cases about things in public places are grouped `by_grid`, and all
     others only by a named place. Both the case's traits and today's must allow either.
     """
-    c, other = cases.c, cases.alias("other")
+    c = cases.c
+    other = cases.alias("other")
     # The limit makes PostgreSQL look each main case up. For a join it would read the cases of all years.
     main = (
         sa.select(
@@ -42,7 +43,8 @@ def _select_eligible() -> sa.Subquery:
     )
     category = sa.func.coalesce(main.c.category, c.category)
     traits = sa.case((main.c.category.is_not(None), main.c.stated_traits), else_=c.stated_traits)
-    meaning, by_name = text_at(traits, "meaning"), has_flag(Flag.GROUPED_BY_NAME, traits)
+    meaning = text_at(traits, "meaning")
+    by_name = has_flag(Flag.GROUPED_BY_NAME, traits)
     by_grid = sa.and_(has_meaning(category, meaning, "by_grid"), has_flag(Flag.PUBLISHABLE, traits), ~by_name)
     is_private = sa.or_(
         is_private_kind(c.category_procedure, c.stated_traits),

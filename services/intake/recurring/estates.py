@@ -61,7 +61,8 @@ def _iter_names(text: str) -> Iterator[str]:
         before = text[max(0, end.start() - 2 * _LONGEST_STEM) : end.start()]
         start = _STEM.fullmatch(before)
         assert start, "every text matches"
-        stem, ending = _remove_person(start["stem"]), end["ending"] or ""
+        stem = _remove_person(start["stem"])
+        ending = end["ending"] or ""
         if not _SHORTEST_STEM <= len(stem) <= _LONGEST_STEM or _KIND.search(stem + ending[:1]):
             continue
         # Any verb can stand before 小区, so such a name must be part of an address.

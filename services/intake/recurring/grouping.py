@@ -102,7 +102,8 @@ def regroup(reports: Sequence[Report], earlier: Sequence[Problem] = ()) -> list[
     if not reports:
         return [each for each in earlier if each.decisions]
     reports = [each._replace(text=remove_stock_phrases(each.text)) for each in reports]
-    matters, ids = _Matters(reports), [each.case_id for each in reports]
+    matters = _Matters(reports)
+    ids = [each.case_id for each in reports]
     for place, rows in _find_groups(reports, matters):
         if anchors := [row for row in rows if ids[row] in pinned]:
             for row in set(rows).difference(anchors):
@@ -132,7 +133,8 @@ def _find_groups(reports: Sequence[Report], matters: _Matters) -> list[_Group]:
 
 
 def _group_by_place(reports: Sequence[Report], matters: _Matters) -> Iterator[_Group]:
-    towns, buildings = [each.town for each in reports], defaultdict(list)
+    towns = [each.town for each in reports]
+    buildings = defaultdict(list)
     for place, rows in _iter_named_places(reports):
         for in_one_town in split_by_town(rows, towns).values():
             yield from matters.group(in_one_town, _AT_ONE_PLACE, place=place)

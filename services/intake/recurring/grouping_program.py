@@ -30,7 +30,8 @@ def group_all(database: Database) -> None:
 
 
 def _locate_estates(reports: Sequence[Report]) -> set[hot_places.CaseEstate]:
-    by_name, towns = defaultdict(list), [each.town for each in reports]
+    by_name = defaultdict(list)
+    towns = [each.town for each in reports]
     for row, report in enumerate(reports):
         if report.estate:
             by_name[report.estate].append(row)

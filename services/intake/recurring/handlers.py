@@ -44,7 +44,8 @@ def link_topic(message: commands.LinkProblemTopic, uow: UnitOfWork) -> ProblemRe
 
 def split_problem(message: commands.SplitProblem, uow: UnitOfWork) -> ProblemReceipt:
     """拆分: move some cases to a problem of their own. Raises: Forbidden, NotFound, Invalid, Conflict."""
-    problem, decision = _load(uow, message.problem_id, _DECIDERS), _build_decision(uow, ProblemStep.SPLIT)
+    problem = _load(uow, message.problem_id, _DECIDERS)
+    decision = _build_decision(uow, ProblemStep.SPLIT)
     if uow.store(Problems).get(message.part_id) is not None:
         raise Conflict("this part exists already")
     rest, part = split(problem, decision, case_ids=message.case_ids, part_id=message.part_id)

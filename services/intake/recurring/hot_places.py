@@ -69,7 +69,8 @@ def _select_places() -> Query:
         .having(count >= inline(_FEWEST))
         .subquery("counts")
     )
-    row, town = counts.c, places.alias("town")
+    row = counts.c
+    town = places.alias("town")
     code = sa.func.coalesce(row.code, row.community).label("code")
     is_street = sa.and_(
         town.c.code == sa.func.coalesce(row.town, places.c.parent), town.c.tier == inline(Tier.STREET)

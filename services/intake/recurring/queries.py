@@ -31,7 +31,8 @@ def list_problems(
 ) -> RecurringProblems:
     """Return a page of the problems that the caller may see. Raises: Invalid."""
     with database.snapshot() as connection:
-        found, marker = reads.list_summaries(connection, principal, query), load_stored_marker(connection)
+        found = reads.list_summaries(connection, principal, query)
+        marker = load_stored_marker(connection)
     return RecurringProblems(
         items=tuple(found[: query.limit]), more=len(found) > query.limit, grouped_cases=marker.cases
     )
@@ -40,7 +41,8 @@ def list_problems(
 def get_problem(database: Database, principal: Principal, query: GetRecurringProblem) -> RecurringProblem:
     """Return a problem with the cases that the caller may see. Raises: NotFound."""
     with database.snapshot() as connection:
-        summary, now = reads.get_summary(connection, principal, query.problem_id), cell_now(connection)
+        summary = reads.get_summary(connection, principal, query.problem_id)
+        now = cell_now(connection)
         problem = Problems.find(connection, [query.problem_id])[query.problem_id]
         cases = CaseStore.find(connection, summary.case_ids)
     reported = [each.report.reported_at for each in cases.values()]

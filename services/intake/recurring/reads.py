@@ -174,7 +174,8 @@ def _read_summaries(
     connection: Connection, principal: Principal, query: Query, **params: object
 ) -> list[ProblemSummary]:
     """Run one of the views' queries for a caller, and add the due time of each referred problem."""
-    visible, now = get_visibility(principal), cell_now(connection)
+    visible = get_visibility(principal)
+    now = cell_now(connection)
     parameters = {
         **load_eligibility_params(connection, is_centre=visible.confidential),
         "district": visible.district,

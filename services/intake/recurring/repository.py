@@ -137,7 +137,8 @@ def load_stored_marker(connection: Connection) -> Marker:
 def is_outdated(database: Database) -> bool:
     """Return whether there is something new to group."""
     with database.engine.begin() as connection, allow_scans(connection):
-        present, stored = compute_marker(connection), load_stored_marker(connection)
+        present = compute_marker(connection)
+        stored = load_stored_marker(connection)
     return present != stored and max(present.cases, stored.cases) >= MIN_CASES_TO_GROUP
 
 

@@ -264,7 +264,8 @@ def count_mirrored_rows(connection: Connection) -> tuple[int, int, int, int]:
 
 def count_open_cases_by_code(connection: Connection) -> tuple[int, dict[str, dict[str, int]]]:
     """Return the total of open cases, and their counts by category, grid and lead."""
-    total, by_code = 0, {column: dict[str, int]() for column in _NAMED_BY_CASES}
+    total = 0
+    by_code = {column: dict[str, int]() for column in _NAMED_BY_CASES}
     for *codes, number in connection.execute(_OPEN_CASES):
         named = [(column, code) for column, code in zip(_NAMED_BY_CASES, codes, strict=True) if code]
         for column, code in named:

@@ -103,7 +103,8 @@ def find_matches(meaning: Meaning, text: str) -> tuple[str, ...]:
 def cut_excerpt(text: str, words: Collection[str]) -> str:
     """Return a text's headline if it shows a match, and otherwise an excerpt around the first match."""
     patterns = [re.compile(match_both_scripts(re.escape(word)), re.IGNORECASE) for word in words]
-    title, headline = split_title(text)[0], build_headline(text)
+    title = split_title(text)[0]
+    headline = build_headline(text)
 
     def find(within: str) -> int | None:
         return min((found.start() for each in patterns if (found := each.search(within))), default=None)

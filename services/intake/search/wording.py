@@ -99,7 +99,8 @@ class TextComparer:
         one, other = self._wording(text), self._wording(other_text)
         if not (matter := _compute_cosine(one.matter, other.matter)):
             return 0.0
-        place, size = _compute_cosine(one.place, other.place), sqrt(len(one.matter) * len(other.matter))
+        place = _compute_cosine(one.place, other.place)
+        size = sqrt(len(one.matter) * len(other.matter))
         length = min(1.0, max(0.0, (size - _CALL_WORDS) / (_LETTER_WORDS - _CALL_WORDS)))
         needed = _interpolate(_CALLS_ALIKE, self._letters_alike, length)
         if one.place and other.place and not same_place and place < _SAME_PLACE * (1 - length):
@@ -110,7 +111,8 @@ class TextComparer:
 
     def measure_containment(self, beginning: str, text: str) -> float:
         """Return the share of an unfinished text's matter that another text contains; 0 for a small share."""
-        typed, whole = self._wording(beginning).matter, self._wording(text).matter
+        typed = self._wording(beginning).matter
+        whole = self._wording(text).matter
         share = sum(weight * weight for word, weight in typed.items() if word in whole)
         return share if share >= _MIN_CONTAINED else 0.0
 

@@ -64,7 +64,8 @@ class LinearModel(msgspec.Struct, frozen=True, kw_only=True):
 def _compute_scores(model: LinearModel, packed_features: bytes) -> tuple[float, ...]:
     """Return the score of each label for a text's features."""
     known, rarities = memoryview(model.features).cast("I"), memoryview(model.rarities).cast("f")
-    weights, width = memoryview(model.weights).cast("h"), len(model.labels)
+    weights = memoryview(model.weights).cast("h")
+    width = len(model.labels)
     values, rows = [], []
     for feature, times in Counter(memoryview(packed_features).cast("I")).items():
         at = bisect_left(known, feature)

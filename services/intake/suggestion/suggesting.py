@@ -50,14 +50,16 @@ class Suggester:
         # A local body is chosen by the place, which the text does not tell.
         self._departments = {each.code for each in working if each.remit is None}
         if (trained_at := repository.read_training_time(connection)) != self._trained_at:
-            self.models, self._trained_at = repository.load(connection), trained_at
+            self.models = repository.load(connection)
+            self._trained_at = trained_at
         self.use_categories(in_force, today)
         self._next = time.monotonic() + READ_AGAIN_S
 
     def use_categories(self, in_force: dict[str, Category], today: date) -> None:
         """Suggest from these categories, by the trained model if it fits them."""
         if in_force != self._categories:
-            self._categories, self._samples = in_force, build_from_samples(build_samples(in_force.values()))
+            self._categories = in_force
+            self._samples = build_from_samples(build_samples(in_force.values()))
             own = build_samples(filter(is_suggested, in_force.values()))
             self._suggested = set(own)
             self._own_samples = self._samples if len(own) == len(in_force) else build_from_samples(own)

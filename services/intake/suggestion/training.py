@@ -65,7 +65,8 @@ def _fit(vectors: Any, labels: Any) -> tuple[Any, Any, Any]:
 def _train_model(examples: Examples) -> LinearModel:
     if len({label for _, label in examples}) <= 1:
         return LinearModel()
-    vectoriser, limit = _build_vectoriser(), np.iinfo(np.int16).max
+    vectoriser = _build_vectoriser()
+    limit = np.iinfo(np.int16).max
     vectors = vectoriser.fit_transform(text for text, _ in examples)
     labels, weights, intercepts = _fit(vectors, [label for _, label in examples])
     return LinearModel(
@@ -85,7 +86,8 @@ def _find_thresholds(examples: Examples) -> dict[int, Threshold]:
     of reports is not used to judge itself.
     """
     vectors = _build_vectoriser().fit_transform(text for text, _ in examples)
-    truth, position = np.array([label for _, label in examples]), np.arange(len(examples))
+    truth = np.array([label for _, label in examples])
+    position = np.arange(len(examples))
     judged: list[tuple[float, bool]] = []
     for period in np.array_split(position[:_RECENT], _FOLDS):
         held = np.isin(position, period)
@@ -108,7 +110,8 @@ def _find_lowest_margins(margins: Any, right: Any) -> Iterator[tuple[int, Thresh
     mistakes and would make a threshold jump between trainings. The count overrules the curve only if it is
     more than a standard error below the target.
     """
-    passing, column = np.arange(1, len(right) + 1), margins[:, None]
+    passing = np.arange(1, len(right) + 1)
+    column = margins[:, None]
     is_mixed = 0 < right.mean() < 1
     likely = LogisticRegression().fit(column, right).predict_proba(column)[:, 1] if is_mixed else right
     expected, counted = likely.cumsum() / passing, right.cumsum() / passing

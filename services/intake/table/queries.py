@@ -111,7 +111,8 @@ def list_exported_cases(database: Database, principal: Principal, query: ListExp
         categories = CategoryStore.find(
             connection, list({each.case.classification.category or "" for each in shown})
         )
-        numbers, now = load_own_numbers(connection), cell_now(connection)
+        numbers = load_own_numbers(connection)
+        now = cell_now(connection)
         streets = load_regrouping(connection).streets
         ticket_fields = _read_tickets(connection, principal, query.case_ids)
     streets = {**streets, **{each: each for each in streets.values()}}

@@ -113,7 +113,8 @@ def _build_listing(principal: Principal, query: TableFilters) -> Listing:
     if query.work is not None:
         params |= {"since": None, "until": None, "lead": None, "community": None}
     filters = replace(parse_filters(principal, ListCases(**params)), unfinished=query.open)
-    visibility, places = get_visibility(principal), get_location_visibility(principal)
+    visibility = get_visibility(principal)
+    places = get_location_visibility(principal)
     if _is_department_alone(visibility):
         # Who handles a case may know its address.
         visibility = replace(visibility, reporter_id=None)

@@ -84,7 +84,8 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
     suggester = get_suggester(database)
     with database.reading() as connection:
         ids = _read_page_ids(connection, principal, query, order, behind)
-        now, found = cell_now(connection), reads.find_cases(connection, ids)
+        now = cell_now(connection)
+        found = reads.find_cases(connection, ids)
         suggester.refresh(connection, to_local_day(now))
         waits = WaitStore.find(connection, ids)
         cases = [found[each] for each in ids if each in found]

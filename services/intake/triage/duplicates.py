@@ -91,7 +91,8 @@ def find_duplicates(
     if not nearby:
         return {each.case_id: () for each in reports}
     comparer = TextComparer(load_district_rarity(connection))
-    likely, meanings = likely_categories or {}, load_meanings(connection, now)
+    likely = likely_categories or {}
+    meanings = load_meanings(connection, now)
     return {
         each.case_id: _pick_duplicates(
             each, likely.get(each.case_id), nearby[each.case_id], comparer, now, meanings=meanings
@@ -117,10 +118,8 @@ def _pick_duplicates(
     # Merging a confidential report with an open one could give its reporter away.
     offered = (each for each in nearby if each.confidential == new.confidential)
     ranked = find_best_matches(offered, draft, comparer=comparer, now=now, limit=len(nearby))
-    matches, classified = (
-        ranked[:_MAX_DUPLICATES],
-        next((each for each in ranked if each.case.is_classified), None),
-    )
+    matches = ranked[:_MAX_DUPLICATES]
+    classified = next((each for each in ranked if each.case.is_classified), None)
     if classified is not None and classified not in matches:
         matches[-1] = classified
     return tuple(_build_view(each, new.place.community) for each in matches)

@@ -14,10 +14,8 @@ def learn_all(database: Database) -> None:
     with database.snapshot() as connection:
         samples, meanings = examples.load_labels(connection)
         marker = examples.compute_marker(connection)
-        categories, departments = (
-            examples.load_category_examples(connection, meanings),
-            examples.load_department_examples(connection),
-        )
+        categories = examples.load_category_examples(connection, meanings)
+        departments = examples.load_department_examples(connection)
     models = replace(train(categories, departments, samples), meanings=meanings)
     with database.autocommitting() as connection:
         repository.save(connection, models, marker=marker or "")

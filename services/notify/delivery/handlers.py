@@ -185,7 +185,8 @@ def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
 def _combine_reminders(notices: list[Notice]) -> Notice:
     """Combine reminders into one notice, which has the subject of the most serious."""
     listed = sorted(notices, key=lambda each: (ORDER_REMINDERS.index(each.template), each.notice_id))
-    first, count = listed[0], len(listed)
+    first = listed[0]
+    count = len(listed)
     alike = len({each.number for each in listed if each.template == first.template})
     del listed[_LISTED_REMINDERS:]
     return replace(

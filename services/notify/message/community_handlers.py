@@ -94,7 +94,8 @@ def notify_of_register_update(event: RegisterUpdateChanged, uow: UnitOfWork) -> 
     """Notify the clerks of a waiting update to the register, and grid workers of an objection."""
     waits = event.news in _NEWS_FOR_CLERKS
     relation = Relation(Role.CLERK, event.community) if waits else Relation(Role.GRID_WORKER, event.grid)
-    template, staff = CommunityTemplate(f"update.{event.news}"), uow.store(Addressees).get(relation) or ()
+    template = CommunityTemplate(f"update.{event.news}")
+    staff = uow.store(Addressees).get(relation) or ()
     save_messages([Note(each, template, event.update_id, "", None, event.at) for each in staff], uow)
 
 
@@ -106,10 +107,8 @@ def notify_of_committee_news(event: CommitteeTold, uow: UnitOfWork) -> None:
     save_messages([Note(each, template, event.about, "", None, event.at) for each in people], uow)
     # The supervisors are residents, so the district needs a message that leads to its own desk.
     if event.news is CommitteeNews.SUPERVISOR_LEFT:
-        template, centre = (
-            MatterTemplate.COMMITTEE_SUPERVISOR_VACANCY,
-            uow.store(Addressees).get(Relation(Role.DISPATCHER)),
-        )
+        template = MatterTemplate.COMMITTEE_SUPERVISOR_VACANCY
+        centre = uow.store(Addressees).get(Relation(Role.DISPATCHER))
         save_messages([Note(each, template, event.about, "", None, event.at) for each in centre or ()], uow)
 
 
@@ -140,7 +139,8 @@ def watch_changed(event: WatchChanged, uow: UnitOfWork) -> None:
 
 def care_changed(event: CareChanged, uow: UnitOfWork) -> None:
     """Notify staff or helpers of what a death, a move or a new boundary has done to somebody's care."""
-    people, template = event.persons or _find_responsible_staff(event, uow), _CARE_NEWS[event.news]
+    people = event.persons or _find_responsible_staff(event, uow)
+    template = _CARE_NEWS[event.news]
     names = None
     if event.building:
         template = CommunityTemplate.CARE_HANDED_OVER_FROM

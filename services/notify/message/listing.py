@@ -71,7 +71,8 @@ class MessageRow(NamedTuple):
     figures: dict[str, int | str] | None = None
 
 
-_IS_OF_CASE, _IS_UNREAD = messages.c.number != inline(""), messages.c.read_at.is_(None)
+_IS_OF_CASE = messages.c.number != inline("")
+_IS_UNREAD = messages.c.read_at.is_(None)
 _KINDS = {
     About.CASES: _IS_OF_CASE,
     About.CASES_AND_VOTES: _IS_OF_CASE | messages.c.vote_id.is_not(None),

@@ -97,7 +97,8 @@ def remind_of_roll_call(event: RollCallReminded, uow: UnitOfWork) -> None:
 
     Once that is overdue, the committees, the dispatchers and the inspectors are told too.
     """
-    staff, overseeing = uow.store(Addressees), set[UUID]()
+    staff = uow.store(Addressees)
+    overseeing = set[UUID]()
     clerks = (each for code in event.communities for each in staff.get(Relation(Role.CLERK, code)) or ())
     visiting = {*event.workers, *clerks}
     if event.overdue:

@@ -43,7 +43,8 @@ def skip_repeats(notes: Iterable[Note], uow: UnitOfWork) -> Iterator[Note]:
     """
     for note in notes:
         if note.template in _CALLS_TO_TRIAGE:
-            unread, key = uow.store(LatestUnread), (note.person, note.template.value)
+            unread = uow.store(LatestUnread)
+            key = (note.person, note.template.value)
             latest = unread.get(key)
             if latest is not None and note.at - latest < _REPEATED_AFTER:
                 continue

@@ -79,7 +79,8 @@ def gather_reminders(notes: Iterable[Note], event: NotifiedEvent, uow: UnitOfWor
             continue
         unit = event.party if isinstance(event, WorkOrderCardShown) else event.department
         unit = event.community if unit == COMMUNITY_WORK else unit
-        store, key = uow.store(UnreadReminders), _Key(note.person, note.template.value, unit)
+        store = uow.store(UnreadReminders)
+        key = _Key(note.person, note.template.value, unit)
         unread = store.get(key)
         # A message that has gained a count in this batch is kept, since the store saves one for each key.
         if unread is not None and (unread.added or note.at - unread.at < _GATHERED_FOR):

@@ -32,7 +32,8 @@ def mirror_account(event: AccountOpened, uow: UnitOfWork) -> None:
 
 def mirror_category(event: CategoryDefined, uow: UnitOfWork) -> None:
     """Store the names of a category."""
-    store, traits = uow.store(CategoryStore), event.traits
+    store = uow.store(CategoryStore)
+    traits = event.traits
     new = Category(event.code, event.name_zh, event.name_en, traits.meaning, traits.has(Flag.PUBLISHABLE))
     known = store.get(event.code)
     store.put(event.code, new if known is None else known.redefine(new))

@@ -73,7 +73,8 @@ class SubjectChange(msgspec.Struct, frozen=True):
 
 def read_subject_change(event: CaseEvent) -> SubjectChange | None:
     """Return what an event says of its case's subject, or None if it changes nothing."""
-    restriction, category = event.restriction, getattr(event, "category", None)
+    restriction = event.restriction
+    category = getattr(event, "category", None)
     if not (restriction.is_private or event.meaning or isinstance(event, _NAMING)):
         return None
     is_first = isinstance(event, intake.CaseReported | intake.CaseSettled)

@@ -102,9 +102,11 @@ def withdraw_ended(database: Database, known: AccessRecord) -> Withdrawn:
     """Remove from a restored database the grants that ended after its backup. Safe to repeat."""
     closed, demoted = set[UUID](), set[UUID]()
     with database.writing(Context.for_system()) as uow:
-        today, locked_out = to_local_day(uow.now), _withdraw_credentials(known, uow)
+        today = to_local_day(uow.now)
+        locked_out = _withdraw_credentials(known, uow)
         for account in staff_reads.list_open_accounts(uow.connection):
-            account_id, before = account.account_id, staff.list_appointments(account)
+            account_id = account.account_id
+            before = staff.list_appointments(account)
             if _hash_open(account) in known.ended:
                 define_account(staff.close(account, now=uow.now, today=today), uow)
                 staff_handlers.end_sign_in(account_id, uow)
@@ -151,7 +153,8 @@ def _collect_roles(account: Account, today: date) -> dict[str, Span]:
     for each in staff.list_appointments(account):
         if each.is_over(today):
             continue
-        first, last = each.first_day or date.min, each.last_day or date.max
+        first = each.first_day or date.min
+        last = each.last_day or date.max
         for role in each.roles:
             grant = _hash_role(account, each, role)
             other = spans.get(grant, (first, last))
@@ -166,7 +169,8 @@ def _narrow(account: Account, known: AccessRecord, today: date) -> Iterator[Appo
             yield each
             continue
         roles: dict[Span, list[Role]] = {}
-        own_first, own_last = each.first_day or date.min, each.last_day or date.max
+        own_first = each.first_day or date.min
+        own_last = each.last_day or date.max
         for role in each.roles:
             grant = _hash_role(account, each, role)
             first, last = known.held.get(grant) or (own_first, own_last)

@@ -53,7 +53,8 @@ def load_posting(
 
     They are loaded as of today, or as of `first_day` if that is later.
     """
-    today, code = to_local_day(uow.now), source.department
+    today = to_local_day(uow.now)
+    code = source.department
     department = uow.store(DepartmentStore).get(code) if code is not None and is_code(code) else None
     return Posting(
         day=today if first_day is None else max(today, first_day),

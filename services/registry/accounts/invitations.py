@@ -92,7 +92,8 @@ def replace_invitation(
     The link is None if it is sent by e-mail.
     """
     # The token has 43 characters, and the client detects a truncated link by that length.
-    token, account_id = token_urlsafe(32), account.account_id
+    token = token_urlsafe(32)
+    account_id = account.account_id
     link = f"{site.rstrip('/')}/invitation#{token}"
     delivery_id = uuid4() if email is not None and is_configured(Channel.EMAIL) else None
     expires_at = invitation_repository.issue(

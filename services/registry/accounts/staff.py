@@ -100,7 +100,8 @@ def take_over(successor: Account, leaver: Account, *, appoint: bool, today: date
     require_open(successor)
     if successor.account_id == leaver.account_id:
         raise Conflict("somebody else has to take over", field="successor")
-    own, left = list_appointments(successor), list(_iter_transferable_appointments(leaver, today))
+    own = list_appointments(successor)
+    left = list(_iter_transferable_appointments(leaver, today))
     new = [each for each in left if not any(_covers(mine, each) for mine in own)]
     for each in left:
         _check_can_take_over(each, leaver, (*own, *new))

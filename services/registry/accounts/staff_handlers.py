@@ -58,7 +58,8 @@ def change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
 
 def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
     """Change an account for a caller whose permission has been checked."""
-    found, today = _load_member(command.account_id, uow), to_local_day(uow.now)
+    found = _load_member(command.account_id, uow)
+    today = to_local_day(uow.now)
     account = staff.change(found.account, command, _make_posting_loader(uow), today=today)
     if staff.is_permanent_operator(found.account) and not staff.is_permanent_operator(account):
         staff.require_other_operator(_lock_other_active_accounts(uow, command.account_id))
@@ -70,7 +71,8 @@ def apply_change(command: ChangeAccount, uow: UnitOfWork) -> StaffAccount:
 def close(command: CloseAccount, uow: UnitOfWork) -> StaffAccount:
     """Close an account, and hand its work over to the successor, if one is named."""
     staff.require_operator(uow.principal)
-    found, today = _load_member(command.account_id, uow), to_local_day(uow.now)
+    found = _load_member(command.account_id, uow)
+    today = to_local_day(uow.now)
     others = _lock_other_active_accounts(uow, command.account_id)
     if staff.is_permanent_operator(found.account):
         staff.require_other_operator(others)
@@ -121,10 +123,8 @@ def _transfer_appointments(leaver: Account, successor_id: UUID, uow: UnitOfWork,
 
 def _load_member(account_id: UUID, uow: UnitOfWork) -> Member:
     """Load a staff account, including unflushed changes in this transaction. Raises: NotFound."""
-    known, found = (
-        uow.store(AccountStore).get(account_id),
-        staff_reads.find_member(uow.connection, account_id),
-    )
+    known = uow.store(AccountStore).get(account_id)
+    found = staff_reads.find_member(uow.connection, account_id)
     if known is None or found is None:
         raise NotFound
     return _replace_account(found, known.value)

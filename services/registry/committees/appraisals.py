@@ -71,7 +71,8 @@ def find_appraisal_due_day(committee: Committee) -> date | None:
 
 def remind_supervisors(committee: Committee, uow: UnitOfWork) -> Committee:
     """Tell the supervisors of each appraisal that is due soon, once."""
-    term, due_on = committee.full_term, find_appraisal_due_day(committee)
+    term = committee.full_term
+    due_on = find_appraisal_due_day(committee)
     if term is None or due_on is None:
         return committee
     is_due = bool(committee.supervising) and to_local_day(uow.now) >= due_on - APPRAISAL_NOTICE

@@ -54,7 +54,8 @@ def _end_seat(appointment: Appointment, community: str, today: date) -> Iterator
         yield appointment
         return
     # The past part stays even if it is empty: an account without any appointment keeps its roles.
-    yesterday, began = today - timedelta(days=1), appointment.first_day
+    yesterday = today - timedelta(days=1)
+    began = appointment.first_day
     yield replace(appointment, first_day=began and min(began, yesterday), last_day=yesterday)
     if others := tuple(each for each in appointment.roles if each is not Role.COMMITTEE):
         is_local = any(COMMUNITY in PLACE_OF[each] for each in others)

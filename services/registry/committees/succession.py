@@ -97,7 +97,8 @@ def _load_winner_names(event: CommitteeElected, uow: UnitOfWork) -> dict[UUID, _
 
 def _seat_winner(member: ElectedMember, name: _Names, committee: Committee, uow: UnitOfWork) -> Holder:
     """Give a winner the committee's role: in the account that they still use, or else in a new one."""
-    today, kept = to_local_day(uow.now), _find_active_account(member.person_id, committee, uow)
+    today = to_local_day(uow.now)
+    kept = _find_active_account(member.person_id, committee, uow)
     account = kept or Account(account_id=uuid4(), display_name=name.published, roles=())
     seated = grant_seat(account, committee.community, today)
     if kept is None:
@@ -125,7 +126,8 @@ def _find_replaced_accounts(
         each.account_id for each in find_displaced_posts(committee, winners, is_by_election=is_by_election)
     }
     if not is_by_election:
-        today, staff = to_local_day(uow.now), staff_reads.list_open_accounts(uow.connection)
+        today = to_local_day(uow.now)
+        staff = staff_reads.list_open_accounts(uow.connection)
         found.update(
             each.account_id for each in staff if revoke_seat(each, committee.community, today) != each
         )
@@ -134,7 +136,9 @@ def _find_replaced_accounts(
 
 def end_rights(account_ids: Iterable[UUID], community: str, uow: UnitOfWork) -> list[UUID]:
     """End these accounts' seats in a community; return the accounts that had one."""
-    accounts, today, ended = uow.store(AccountStore), to_local_day(uow.now), []
+    accounts = uow.store(AccountStore)
+    today = to_local_day(uow.now)
+    ended = []
     for account_id in sorted(account_ids):
         known = accounts.get(account_id)
         if known is not None and save_change(revoke_seat(known.value, community, today), uow):
@@ -208,7 +212,8 @@ def remove_person(person_id: UUID, uow: UnitOfWork, *, name: str) -> None:
 
     The display name of each closed account is replaced by `name`.
     """
-    store, today = uow.store(Committees), to_local_day(uow.now)
+    store = uow.store(Committees)
+    today = to_local_day(uow.now)
     for found in repository.find_committees_naming(uow.connection, person_id):
         committee = store.lock_by_community(found.community)
         notify_of_lost_member(committee, person_id, uow)

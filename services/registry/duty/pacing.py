@@ -14,7 +14,9 @@ _MOBILE = re.compile(r"1[3-9][0-9]{9}")
 # One step of a case has several events, such as its classification and the offer of its order.
 _SAME_STEP = timedelta(minutes=2)
 # After this many texts within the period, the next ones keep a distance.
-_AT_ONCE, _PERIOD, _DISTANCE = 5, timedelta(hours=1), timedelta(minutes=10)
+_AT_ONCE = 5
+_PERIOD = timedelta(hours=1)
+_DISTANCE = timedelta(minutes=10)
 
 
 class DutyText(msgspec.Struct, frozen=True, kw_only=True):

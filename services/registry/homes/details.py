@@ -57,7 +57,8 @@ def get_details(database: Database, principal: Principal, query: GetHomeDetails)
     """
     with database.reading() as connection:
         subject = load_subject(connection, principal, place=query.place, person_id=query.person_id)
-        scope, is_building = build_scope(connection, principal, subject), subject.building is not None
+        scope = build_scope(connection, principal, subject)
+        is_building = subject.building is not None
         people = _load_people(connection, subject) if subject.is_carer or not is_building else []
         homes = list(subject.persons.values())
         details = HomeDetails(
@@ -149,7 +150,8 @@ def _add_care(
         )
         for each in Commitments.fetch(connection, running.where(_row.kind == inline(CommitmentKind.VISIT)))
     }
-    visited, members = find_last_visits(connection, scope), _group_by_household(people, dict(scope.persons))
+    visited = find_last_visits(connection, scope)
+    members = _group_by_household(people, dict(scope.persons))
     doors = tuple(
         replace(
             each,

@@ -44,7 +44,8 @@ def list_history(database: Database, principal: Principal, query: ListHomeHistor
         if not subject.is_carer:
             raise NotFound
         scope = build_scope(connection, principal, subject, person_id=query.person_id, wanted=query.range)
-        entries, residents = _list_entries(connection, scope), _list_residents(connection, scope)
+        entries = _list_entries(connection, scope)
+        residents = _list_residents(connection, scope)
         names = {each.code: Name(zh=each.name_zh, en=each.name_en) for each in subject.households}
         is_household = query.person_id is None and subject.building is None
         dead = find_dead_members(subject.stays) if is_household else set()
@@ -78,11 +79,9 @@ def build_scope(
     wanted: HistoryRange = HistoryRange(),  # noqa: B008
 ) -> HistoryScope:
     """Return what belongs to the history of a subject, or of one of its persons."""
-    persons, arrivals, starts = (
-        subject.persons,
-        find_arrivals(subject.stays),
-        find_household_starts(subject.stays),
-    )
+    persons = subject.persons
+    arrivals = find_arrivals(subject.stays)
+    starts = find_household_starts(subject.stays)
     if person_id is not None:
         persons = {person_id: persons[person_id]}
         starts = {flat: max(day, arrivals[person_id]) for flat, day in starts.items()}

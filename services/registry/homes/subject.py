@@ -157,7 +157,8 @@ def find_household_starts(stays: Sequence[Stay]) -> dict[str, date]:
     That is the day on which its first member came, but no earlier than the day after the people before them
     left. The dates of two households may overlap, so the departure of a head always counts.
     """
-    arrivals, by_flat = find_arrivals(stays), defaultdict(list)
+    arrivals = find_arrivals(stays)
+    by_flat = defaultdict(list)
     for stay in stays:
         by_flat[stay.household].append(stay)
     starts = {}

@@ -121,7 +121,8 @@ def _make_row(
     reported: ReportedDeparture | UnsetType,
 ) -> ResidentListRow:
     values = {**record, **asdict(person.facts), "age": person.age}
-    key, vault = str(person.person_id), get_person_settings().vault
+    key = str(person.person_id)
+    vault = get_person_settings().vault
     for column in SEALED:
         if column in columns:
             values[column] = decrypt_column(record[column], key, column, vault)

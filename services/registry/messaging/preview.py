@@ -38,7 +38,8 @@ def preview_announcement(
     Raises: Forbidden, UnknownPlace.
     """
     community = get_sending_community(principal)
-    settings, template = get_delivery_settings(), WARNED if query.danger else ANNOUNCED
+    settings = get_delivery_settings()
+    template = WARNED if query.danger else ANNOUNCED
     channels = [each for each in settings.channels if template in settings.approved.get(each, (template,))]
     with database.reading() as connection:
         now = cell_now(connection)
@@ -56,10 +57,8 @@ def preview_announcement(
         audience = repository.count_audience(
             connection, query.places, on=to_local_day(now), channels=channels
         )
-    sms, wechat = (
-        _preview_fields(query, Channel.SMS) if by_sms else None,
-        _preview_fields(query, Channel.WECHAT),
-    )
+    sms = _preview_fields(query, Channel.SMS) if by_sms else None
+    wechat = _preview_fields(query, Channel.WECHAT)
     return AnnouncementPreview(
         households=audience.households,
         persons=audience.persons,

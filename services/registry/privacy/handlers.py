@@ -112,7 +112,8 @@ def delete_guest(database: Database, context: Context, query: DeleteGuest) -> No
         raise Forbidden("you are on the register; ask for the deletion at My data")
     if query.open_cases:
         raise DataStillNeeded([StillNeeded.CASE])
-    guest_id, name = require_account_id(principal), "".join(filter(str.isprintable, query.name)).strip()
+    guest_id = require_account_id(principal)
+    name = "".join(filter(str.isprintable, query.name)).strip()
     with database.writing(context) as uow:
         if not reads.was_deleted(uow.connection, guest_id):
             delete_person(uow, guest_id, at=uow.now, stated_name=name)

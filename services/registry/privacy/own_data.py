@@ -82,7 +82,8 @@ def hand_out_record(database: Database, context: Context, query: HandOutRecord) 
     Raises: Forbidden, UnknownPerson, ReasonMissing.
     """
     principal, person_id = context.require_principal(), query.person_id
-    community, why = require_managed_community(principal), validate_reason(query.reason)
+    community = require_managed_community(principal)
+    why = validate_reason(query.reason)
     with database.writing(context) as uow:
         if reads.find_person_community(uow.connection, person_id) != community:
             raise UnknownPerson

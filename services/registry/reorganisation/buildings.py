@@ -56,7 +56,8 @@ def follow_buildings(uow: UnitOfWork, *, heirs: Mapping[str, str], units: Collec
 
 def _update_resident_accounts(shift: Shift, uow: UnitOfWork) -> None:
     """Move residents' accounts to their new communities, and queue a review of absent owners."""
-    moved, accounts = transfers.find_moved_residents(uow.connection, shift), uow.store(AccountStore)
+    moved = transfers.find_moved_residents(uow.connection, shift)
+    accounts = uow.store(AccountStore)
     accounts.prefetch(moved)
     for key, community in moved.items():
         if (known := accounts.get(key)) is not None:

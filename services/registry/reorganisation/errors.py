@@ -10,7 +10,8 @@ class InvalidPlan(Refusal):
 
     def __init__(self, item: object, why: str) -> None:
         super().__init__(item=str(item), why=why)
-        self.item, self.why = str(item), why
+        self.item = str(item)
+        self.why = why
 
 
 class AnotherReorganisation(Refusal):

@@ -52,7 +52,8 @@ def _resolve_plan(command: asks.DraftReorganisation, uow: UnitOfWork) -> Reorgan
     )
     if earlier is None or earlier.done is None:
         raise Invalid("give a plan, or a reorganisation in force to undo", field="undoes")
-    back, district = earlier.done.way_back, repository.load_district(uow.connection)
+    back = earlier.done.way_back
+    district = repository.load_district(uow.connection)
     # Some have left or become grid workers since, and some rooms were given up.
     day = command.effective_on
     staying = {

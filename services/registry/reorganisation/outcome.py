@@ -80,10 +80,8 @@ class Outcome:
     def check_names(self) -> None:
         """Validate the staff and the premises that a new plan refers to. Raises: InvalidPlan."""
         check_moves(self.plan.staff, self.district.staff, self.tree, self.offices)
-        units, times = (
-            set(self.tree.list_changed_units()),
-            Counter(each.listing_id for each in self.plan.premises),
-        )
+        units = set(self.tree.list_changed_units())
+        times = Counter(each.listing_id for each in self.plan.premises)
         for move in self.plan.premises:
             rooms = self.district.listings.get(move.listing_id)
             if rooms is None or rooms.premises is None or not units & {rooms.community, move.community}:
@@ -137,7 +135,8 @@ class Outcome:
 
     def summarise_effects(self) -> Effects:
         """Return the public summary of the plan's effects."""
-        staff, premises = self.list_staff_changes(), tuple(self._iter_premises_changes())
+        staff = self.list_staff_changes()
+        premises = tuple(self._iter_premises_changes())
         named = {self.offices.get_place(code) or "" for each in staff for code in (each.before, each.after)}
         named |= {code for each in premises for code in (each.before, each.after)}
         units = sorted({*self.tree.list_changed_units(), *filter(self.tree.is_unit, named)})
@@ -241,10 +240,8 @@ class Outcome:
         tree = self.tree
         for code, each in sorted(tree.changed.items()):
             if each.tier is Tier.GRID:
-                successor, was = (
-                    tree.get_heir(code),
-                    code if code in tree.before else tree.find_predecessor(code),
-                )
+                successor = tree.get_heir(code)
+                was = code if code in tree.before else tree.find_predecessor(code)
                 after = find_community(tree.after, successor)
                 before = after if was is None else find_community(tree.before, was)
                 if before != after or successor != code or was != code:
@@ -257,7 +254,9 @@ class Outcome:
 
         The money follows the unit's grids or, in a pooled plan, is divided among all affected units.
         """
-        tree, had, has = self.tree, group_grids(self.tree.before), group_grids(self.tree.after)
+        tree = self.tree
+        had = group_grids(self.tree.before)
+        has = group_grids(self.tree.after)
         concerned = [
             code for code in tree.list_changed_units() if had[code] != has[code] or code in tree.heirs
         ]

@@ -146,7 +146,8 @@ def _may_take_step(found: Reorganisation, step: Step, principal: Principal) -> b
 
 def _list_summaries(database: Database, *, with_drafts: bool) -> views.Reorganisations:
     with database.reading() as connection:
-        found, today = repository.load_all(connection), to_local_day(cell_now(connection))
+        found = repository.load_all(connection)
+        today = to_local_day(cell_now(connection))
     shown = (each for each in found if with_drafts or each.consulted_until)
     return views.Reorganisations(items=tuple(_build_summary_view(each, today) for each in shown))
 

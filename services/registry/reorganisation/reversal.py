@@ -64,7 +64,8 @@ def _choose_heir(founded: Place, tree: TreeChange) -> str:
     """
     tier = Tier.GRID if founded.tier is Tier.GRID else Tier.COMMUNITY
     alike = [each for each in tree.before.values() if each.tier is tier]
-    units, predecessor = tree.list_changed_units(), tree.find_predecessor(founded.code)
+    units = tree.list_changed_units()
+    predecessor = tree.find_predecessor(founded.code)
     if predecessor is not None and tree.before[predecessor].tier in (founded.tier, tier):
         return predecessor
     return min(

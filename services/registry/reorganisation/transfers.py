@@ -128,7 +128,8 @@ def _build_grid_transfers(shift: Shift) -> tuple[sa.Update, ...]:
     def find_new_grid(table: sa.Table) -> sa.ColumnElement[str]:
         return sa.func.coalesce(place_above(table.c.household, "grid"), _follow_heir(table.c.grid, shift))
 
-    commitment, grid = commitments.c, find_new_grid(commitments)
+    commitment = commitments.c
+    grid = find_new_grid(commitments)
     community = sa.func.coalesce(place_above(grid, "community"), _follow_heir(commitment.community, shift))
     is_open = commitment.ended_at.is_(None) | (commitment.kind == "pledge")
     return (

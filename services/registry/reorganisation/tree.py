@@ -112,7 +112,8 @@ class TreeChange:
     def _create_place(self, founding: Founding) -> None:
         """Add a new street, community or grid, or restore an ended one that had this code."""
         unit = Tier.STREET if founding.street_office else Tier.COMMUNITY
-        tier, earlier = Tier.GRID if founding.community else unit, self._known.get(founding.code)
+        tier = Tier.GRID if founding.community else unit
+        earlier = self._known.get(founding.code)
         if not is_code(founding.code) or (founding.street_office and tier is Tier.GRID):
             raise InvalidPlan(founding.code, "malformed")
         if earlier is not None and (earlier.tier is not tier or self.on < (earlier.valid_to or date.max)):

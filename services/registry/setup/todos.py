@@ -49,7 +49,8 @@ def _is_finished(connection: Connection, today: date) -> bool:
 
 def _find_vacant_centres(connection: Connection, _principal: Principal, now: datetime) -> Iterator[Todo]:
     """Yield a to-do for each community that has other staff, but no clerk."""
-    today, staff = to_local_day(now), list_open_accounts(connection)
+    today = to_local_day(now)
+    staff = list_open_accounts(connection)
     at_work = list_staffed_communities(staff, today, Role.COMMITTEE, Role.GRID_WORKER)
     vacant = at_work - list_staffed_communities(staff, today, Role.CLERK)
     for each in list_places_on(connection, today, parent=None, tier=Tier.COMMUNITY, ended=False):

@@ -21,7 +21,8 @@ _DOORS = sa.text("SELECT code FROM place WHERE parent = :doorway")
 def correct_number(details: UpdateDetails, uow: UnitOfWork) -> Replaced:
     """Give a home its correct door number, and rename it accordingly. Raises: UnknownHousehold, Conflict."""
     home, doorway = _lock_home(details.household, uow)
-    before, door = _read_number(home, doorway), details.door
+    before = _read_number(home, doorway)
+    door = details.door
     if before == door:
         raise Conflict("the door has this number already; enter the right one", field="door")
     _refuse_clash(door, doorway, uow)
@@ -52,7 +53,8 @@ def _lock_home(code: str, uow: UnitOfWork) -> tuple[Place, Place]:
 
 
 def _refuse_clash(door: str, doorway: Place, uow: UnitOfWork) -> None:
-    store, codes = uow.store(PlaceStore), uow.connection.scalars(_DOORS, {"doorway": doorway.code}).all()
+    store = uow.store(PlaceStore)
+    codes = uow.connection.scalars(_DOORS, {"doorway": doorway.code}).all()
     store.prefetch(codes)
     homes = [each.value for code in codes if (each := store.get(code))]
     if any(each.exists_on(to_local_day(uow.now)) and _read_number(each, doorway) == door for each in homes):

@@ -123,13 +123,15 @@ def withdraw_update(message: WithdrawRegisterUpdate, uow: UnitOfWork) -> Registe
 
 def undo_update(message: UndoRegisterUpdate, uow: UnitOfWork) -> RegisterUpdateReceipt:
     """撤销: undo a confirmation. Raises: Forbidden, NotFound, Conflict, HeadKnown, a text's length."""
-    update, reason = _load_update(message.update_id, State.CONFIRMED, uow), _validate_reason(message.reason)
+    update = _load_update(message.update_id, State.CONFIRMED, uow)
+    reason = _validate_reason(message.reason)
     details, replaced = update.content.details, update.content.replaced
     assert replaced is not None, "it is confirmed"
     undo(details, replaced, uow)
     original = update.content.original
     if replaced.is_new_person or (replaced.transfer and replaced.transfer.new_persons):
-        details, original = anonymise(details), anonymise(original) if original else None
+        details = anonymise(details)
+        original = anonymise(original) if original else None
     publish(update, UpdateNews.UNDONE, uow)
     if details.kind in (Kind.NEW_HEAD, *TRANSFERS):
         questions.ask_again(update.content.details, replaced, uow)

@@ -57,7 +57,8 @@ def name_head(chosen: Residence, uow: UnitOfWork) -> Replaced:
     """Make a resident the head of their household. Raises: Conflict."""
     if chosen.relation is Relation.HEAD:
         raise Conflict("this person is the head of the household already", field="person_id")
-    homes, restated = _lock_household(chosen.household, uow), _RESTATED.get(chosen.relation, {})
+    homes = _lock_household(chosen.household, uow)
+    restated = _RESTATED.get(chosen.relation, {})
     relations = {each.person_id: restated.get(each.relation, Relation.OTHER) for each in homes}
     _set_relations(homes, relations | {chosen.person_id: Relation.HEAD}, uow)
     return Replaced(relations={each.person_id: each.relation for each in homes})

@@ -56,7 +56,8 @@ def require_unchanged(mover: Mover, details: UpdateDetails, uow: UnitOfWork) -> 
     homes = repository.lock_residences(uow.connection, before.person_id)
     if person is None or person.died_on is not None or not homes:
         raise Conflict(CHANGED_SINCE)
-    latest, on = homes[0], max(details.on, before.valid_from)
+    latest = homes[0]
+    on = max(details.on, before.valid_from)
     if details.destination is None:
         is_unchanged = latest == end_residence(before, on)
     else:

@@ -19,7 +19,9 @@ from services.registry.places.organisation.models import places
 from services.registry.updates.repository import RegisterUpdates, updates
 from services.todos import build_todo
 
-_update, _building, _grid = updates.c, places.alias("building"), places.alias("grid")
+_update = updates.c
+_building = places.alias("building")
+_grid = places.alias("grid")
 
 
 def _find(connection: Connection, principal: Principal, _now: datetime) -> Iterator[Todo]:

@@ -118,7 +118,8 @@ def _find_or_add_unit(details: UpdateDetails, uow: UnitOfWork) -> tuple[Unit, bo
             raise Invalid("choose the property that has changed hands", field="unit_id")
         return meant[0], False
     home = load_households(uow.connection, [details.household]).get(details.household)
-    area, unit_id = parse_area(details.area_m2), derive_unit_id(details.household)
+    area = parse_area(details.area_m2)
+    unit_id = derive_unit_id(details.household)
     if home is None or uow.store(repository.UnitStore).get(unit_id) is not None:
         raise Invalid("choose the property that has changed hands", field="unit_id")
     if area is None:

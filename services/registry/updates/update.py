@@ -195,7 +195,8 @@ def _add_household_details(
 
 
 def _validate_owner(owner: NewOwner, *, demo: bool, today: date) -> NewOwner:
-    name, number = normalise_name(owner.name), normalise_number(owner.id_number)
+    name = normalise_name(owner.name)
+    number = normalise_number(owner.id_number)
     if not is_printable_line(name, MAX_NAME_LENGTH):
         raise Invalid("enter the name of each new owner", field="owners")
     if owner.is_organisation:
@@ -208,10 +209,8 @@ def _validate_owner(owner: NewOwner, *, demo: bool, today: date) -> NewOwner:
 def _add_newcomer_details(
     details: UpdateDetails, submitted: UpdateDetails, *, demo: bool, today: date
 ) -> UpdateDetails:
-    number, birthday = (
-        normalise_number(submitted.id_number),
-        submitted.on if submitted.kind is Kind.BIRTH else submitted.birthday,
-    )
+    number = normalise_number(submitted.id_number)
+    birthday = submitted.on if submitted.kind is Kind.BIRTH else submitted.birthday
     if number:
         if fault := id_number.find_fault(number, demo=demo, today=today):
             raise InvalidPerson({"id_number": fault})

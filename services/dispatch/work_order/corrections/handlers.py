@@ -177,7 +177,8 @@ def _save_category(record: CaseRecord, event: Assignment, uow: UnitOfWork) -> Ca
     The time limit is looked up again if the category has changed, or if the case is a rescue and its limit is
     too long for one.
     """
-    is_rescue, meaning = event.rescue is True, event.meaning or 1
+    is_rescue = event.rescue is True
+    meaning = event.meaning or 1
     is_another = (record.category, record.meaning) != (event.category, meaning)
     if is_another or (is_rescue and not fits_a_rescue(record.limit)):
         limit = find_limit(

@@ -55,7 +55,8 @@ def correct(order: WorkOrder, record: CaseRecord, case: AcceptedCaseEvent, clock
     facts = build_guard_input(order, by=INTAKE, now=clock.now)
     row = transition(order.state, Step.CASE_CORRECTED, facts, kind=Trigger.FACT)
     assert row is not None, "only a running order is corrected"
-    changed, whole = with_category(order, case, record.limit), Limit.parse(record.limit)
+    changed = with_category(order, case, record.limit)
+    whole = Limit.parse(record.limit)
     limit = whole.halve() if record.reason is DeadlineReason.REWORK else whole
     moves = record.due_on is None and record.limit != order.limit
     parties, deadlines = renew_deadlines(

@@ -64,7 +64,8 @@ def pass_down(
     row = check_step(
         order, Step.PASS_DOWN, by=by, now=clock.now, is_street=is_street, passing_refusal=refusal
     )
-    text, due_at = fit_text(command.text, "text", 0, MAX_TEXT_LENGTH), lead.term.due_at
+    text = fit_text(command.text, "text", 0, MAX_TEXT_LENGTH)
+    due_at = lead.term.due_at
     passing = None
     if community is not None:
         passing = Passing(community=community, text=text, answer_by=compute_passed_due(order, due_at, clock))
@@ -130,7 +131,8 @@ def send_back(
 
     Raises: IllegalTransition, Conflict, Forbidden, TextTooShort, TextTooLong.
     """
-    draft, reason = find_waiting_draft(order, by.department, command.result_id), command.reason.strip()
+    draft = find_waiting_draft(order, by.department, command.result_id)
+    reason = command.reason.strip()
     facts = {"has_waiting_draft": draft is not None, "needs_approval": not may_approve, "reason": reason}
     row = check_step(order, Step.SEND_DRAFT_BACK, by=by, now=clock.now, **facts)
     party = order.party(by.department)

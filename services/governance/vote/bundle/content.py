@@ -102,10 +102,8 @@ def add_boxes(
     content: BundleContent, vote: Vote, polling: Polling, parts: Sequence[Subtotal]
 ) -> BundleContent:
     """Add a vote's boxes to its bundle. Online ballots that were merged into a box's subtotal are omitted."""
-    counted, of_boxes = (
-        add_sheets(content.tally, vote, polling.sheets),
-        [each for each in parts if each.boxes],
-    )
+    counted = add_sheets(content.tally, vote, polling.sheets)
+    of_boxes = [each for each in parts if each.boxes]
     online = OnlineMinimum(minimum=vote.announced_minimum, destroyed=len(vote.destroyed or ()))
     return replace(
         content,

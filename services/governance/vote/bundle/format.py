@@ -214,7 +214,9 @@ def _add_boxes_and_posts(head: Object, content: BundleContent) -> Object:
 
 
 def _format_correction(correction: VoteCorrection) -> Object:
-    fields, count, notice = msgspec.to_builtins(correction), correction.count, correction.notice
+    fields = msgspec.to_builtins(correction)
+    count = correction.count
+    notice = correction.notice
     if correction.decided_at is not None:
         fields["decided_at"] = _format_time(correction.decided_at)
     if count is not None:

@@ -60,7 +60,8 @@ def _try_sign(database: Database, key: SigningKey, vote_id: UUID) -> bool:
 
 
 def _build_signed_files(vote: Vote, uow: UnitOfWork, key: SigningKey) -> list[File]:
-    roll, ballots = load_roll(vote, uow), list_ballots(uow.connection, vote)
+    roll = load_roll(vote, uow)
+    ballots = list_ballots(uow.connection, vote)
     content = build_content(
         vote,
         roll,
@@ -85,10 +86,8 @@ def _collect_corrections(
     If the ballots have changed since the last signed bundle and no correction explains that, a correction is
     saved and included.
     """
-    found, before = (
-        vote_repository.list_corrections(uow.connection, vote.id),
-        repository.find_latest_summary(uow.connection, vote.id),
-    )
+    found = vote_repository.list_corrections(uow.connection, vote.id)
+    before = repository.find_latest_summary(uow.connection, vote.id)
     known = {each.count.counted_at for each in found if each.count is not None}
     if (
         before is None

@@ -22,7 +22,8 @@ from services.governance.vote.repository import Votes
 
 def register_late_papers(command: RegisterLatePapers, uow: UnitOfWork) -> LatePapersReceipt:
     """补登信封: register late envelopes. Raises: UnknownVote, and the refusals of `batch.register`."""
-    vote, envelopes = load(command.vote_id, uow), command.entitlement_ids
+    vote = load(command.vote_id, uow)
+    envelopes = command.entitlement_ids
     waiting = (each for each in list_batches(uow.connection, vote.id) if each.stage is LateStage.WAITING)
     voted = _filter_stored(uow.store(Participations), vote.id, envelopes)
     batch = register(
@@ -40,7 +41,8 @@ def register_late_papers(command: RegisterLatePapers, uow: UnitOfWork) -> LatePa
 
 def decide_late_papers(command: DecideLatePapers, uow: UnitOfWork) -> LatePapersReceipt:
     """确认补登: confirm or decline late envelopes. Raises: UnknownVote, and as `batch.decide`."""
-    vote, participations = load(command.vote_id, uow), uow.store(Participations)
+    vote = load(command.vote_id, uow)
+    participations = uow.store(Participations)
     waiting = uow.store(Batches).get(command.batch_id)
     taken = _filter_stored(participations, vote.id, () if waiting is None else waiting.entitlement_ids)
     batch = decide(vote, waiting, command, uow.principal, taken=taken, now=uow.now)

@@ -21,7 +21,8 @@ def authorize(principal: Principal, roles: frozenset[By], at: AccessScope) -> By
     Raises: ForeignGrid if the caller has the role at another place; Forbidden without any of the roles;
     NotFound if the case is hidden from the caller.
     """
-    own, principal = principal, adjust_roles(at.restriction, principal)
+    own = principal
+    principal = adjust_roles(at.restriction, principal)
     held = [role for role in sorted(roles) if _has_role(principal, role, at)]
     for role in held:
         if _role_covers_place(principal, role, at):

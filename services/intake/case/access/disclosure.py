@@ -123,7 +123,9 @@ def find_department_disclosure(principal: Principal, case: Case) -> Disclosure |
     if department is None or not (is_passed or case.work.handled_by(department)):
         return None
     # A community that already has a complaint has to finish it.
-    restriction, held, is_local = case.restriction, case.privacy.held, department == COMMUNITY_WORK
+    restriction = case.restriction
+    held = case.privacy.held
+    is_local = department == COMMUNITY_WORK
     is_barred = restriction.bars(department) and case.state not in UNRESOLVED
     if is_barred or restriction.excludes(principal.roles, department):
         return None
@@ -196,7 +198,8 @@ def _find_area_disclosure(principal: Principal, case: Case) -> Disclosure | None
 
 def _mask_numbers(case: Case) -> Case:
     # A customer number would tell a utility who an anonymous reporter is.
-    report, mask = case.report, partial(mask_numbers, keep_accounts=not case.report.anonymous)
+    report = case.report
+    mask = partial(mask_numbers, keep_accounts=not case.report.anonymous)
     return case.with_changes(
         text=mask(report.text),
         address=mask(case.place.address),

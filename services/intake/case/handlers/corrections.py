@@ -66,11 +66,13 @@ def leave_master(case: Case, uow: UnitOfWork) -> tuple[str, tuple[EndedSupport, 
     # An incident's main case has no supporters, and is not locked for its thousands of reports.
     if case.current_incident and (main := find_case(uow.connection, case.master_id)):
         return main.number, ()
-    master, merged = load_for_command(uow, case.master_id), uow.store(MergedStore)
+    master = load_for_command(uow, case.master_id)
+    merged = uow.store(MergedStore)
     merged.put(
         master.case_id, tuple(each for each in merged.get(master.case_id) or () if each != case.case_id)
     )
-    above, ended = master, _recount_supporters(master, uow)
+    above = master
+    ended = _recount_supporters(master, uow)
     while above.master_id is not None and above.current_incident is None:
         above = load_for_command(uow, above.master_id)
         ended += _recount_supporters(above, uow)
@@ -79,7 +81,8 @@ def leave_master(case: Case, uow: UnitOfWork) -> tuple[str, tuple[EndedSupport, 
 
 def _recount_supporters(master: Case, uow: UnitOfWork) -> tuple[EndedSupport, ...]:
     """Save the remaining supporters of a main case, and return the supporters who were removed."""
-    supporters, ids = uow.store(SupporterStore), uow.store(MergedStore).get(master.case_id) or ()
+    supporters = uow.store(SupporterStore)
+    ids = uow.store(MergedStore).get(master.case_id) or ()
     uow.store(CaseStore).prefetch(ids)
     supporters.prefetch(ids)
     before = supporters.get(master.case_id) or ()

@@ -62,7 +62,8 @@ def write_down(command: ClassifyCase, uow: UnitOfWork) -> ClassifyCase:
 
 def answer_question(command: AnswerQuestion, uow: UnitOfWork) -> CaseReceipt:
     """上报人补充: record the reporter's answer."""
-    case, found = load_for_command(uow, command.case_id), _recognise_danger(command.text, uow)
+    case = load_for_command(uow, command.case_id)
+    found = _recognise_danger(command.text, uow)
     step = triage.answer_question(case, command, uow.principal, recognised=found, now=uow.now)
     _notify_rescuer(case, command, found, uow)
     return _save_text(step, found, command.text, command.evidence, uow)
@@ -86,7 +87,8 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
 
 def add_reason(said: AddText, uow: UnitOfWork) -> CaseReceipt:
     """Add the reason for an answer as text, in the role that has just given that answer."""
-    case, found = load_for_command(uow, said.case_id), _recognise_danger(said.text, uow)
+    case = load_for_command(uow, said.case_id)
+    found = _recognise_danger(said.text, uow)
     actor = Actor(uow.store(Timeline).timeline_of(case)[-1].role, uow.now, uow.principal.account)
     return _save_text(
         corrections.apply_addition(case, said, actor, recognised=found), found, said.text, (), uow

@@ -133,7 +133,8 @@ def _choose_place(command: commands.ReportCase, uow: UnitOfWork) -> str | None:
 
 def _add_mention(context: ReportContext, mention: PlaceMention | None, uow: UnitOfWork) -> ReportContext:
     """Add the place that a report mentions to its context, unless the known place lies within it."""
-    area, known = find_area(uow, mention.code) if mention else None, context.grid
+    area = find_area(uow, mention.code) if mention else None
+    known = context.grid
     if mention is None or area is None or known is None:
         return context
     if mention.source is not MentionSource.HOME and area.code in list_codes_around(uow, known.code):
@@ -208,7 +209,8 @@ def support(command: commands.SupportCase, uow: UnitOfWork) -> CaseReceipt:
 def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
     """并案: merge a case into a main case. The main case is locked too, so it cannot close meanwhile."""
     supporters = uow.store(SupporterStore)
-    case, master = load_for_command(uow, command.case_id), uow.store(CaseStore).get(command.master_id)
+    case = load_for_command(uow, command.case_id)
+    master = uow.store(CaseStore).get(command.master_id)
     outcome = merging.merge(
         SupportedCase(case, supporters.get(command.case_id) or ()),
         None if master is None else SupportedCase(master, supporters.get(command.master_id) or ()),
@@ -227,7 +229,8 @@ def merge(command: commands.MergeCase, uow: UnitOfWork) -> CaseReceipt:
 def split(command: commands.SplitCase, uow: UnitOfWork) -> CaseReceipt:
     """分件: split off a second case, which inherits the time limit if the original is still unclassified."""
     check_id_unused(uow, command.second_id)
-    case, waits = load_for_command(uow, command.case_id), uow.store(WaitStore)
+    case = load_for_command(uow, command.case_id)
+    waits = uow.store(WaitStore)
     grid = get_current_area(uow, case)
     recognised = get_recogniser(uow).recognise(command.text[:MAX_TEXT_LENGTH])
     number = take_case_number(uow, grid.district)

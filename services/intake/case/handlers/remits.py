@@ -37,7 +37,8 @@ def find_category_for(case: Case, code: str, uow: UnitOfWork) -> Category | None
 
 def check_named(case: Case, lead: str | None, co_handlers: Iterable[str], uow: UnitOfWork) -> None:
     """Check the departments that a dispatcher has named for a case in its new category. Raises: Invalid."""
-    local, category = find_local_lead(uow, lead), find_category(uow, case.classification.category)
+    local = find_local_lead(uow, lead)
+    category = find_category(uow, case.classification.category)
     is_unfit = (
         local
         and category

@@ -512,7 +512,8 @@ def is_from_afar(facts: GuardInput) -> bool:
     For what is neither an event nor a component, this counts only if she gives a reason, so that no such
     check is refused.
     """
-    case, visit = facts.case, facts.get_request(SiteVisit)
+    case = facts.case
+    visit = facts.get_request(SiteVisit)
     if not _is_on_site(facts) or case.place.point is None:
         return False
     if case.classification.kind not in VISIBLE_KINDS and not visit.afar_reason:
@@ -551,7 +552,8 @@ def require_known_new_grid(facts: GuardInput) -> None:
 
 def keep_lead_within_place(facts: GuardInput) -> None:
     """The lead may only narrow the case's place, and not move the case out of it. Raises: Invalid."""
-    new, place = facts.get_request(NewPlace), facts.case.place
+    new = facts.get_request(NewPlace)
+    place = facts.case.place
     given = place.narrowed_from or place.grid
     if facts.by is By.DEPARTMENT and "grid" in new.changed and given not in {UNKNOWN_PLACE, *new.around}:
         raise Invalid("this lies outside the case's place; ask the dispatch centre to move it", field="grid")

@@ -31,7 +31,8 @@ _NOT_FOR_INCIDENTS = frozenset({Step.MERGE, Step.SPLIT, Step.RESTORE, Step.MARK_
 
 def list_roles(case: Case, step: Step, account: UUID | None = None) -> frozenset[By]:
     """Return the table's roles for a step, without those that this case excludes for the account."""
-    roles, restriction = roles_of(step, case.state), case.restriction_for(account)
+    roles = roles_of(step, case.state)
+    restriction = case.restriction_for(account)
     if step in four_eyes.CHECKS | four_eyes.VISITS:
         allowed = list_verifiers(case) if step in four_eyes.CHECKS else list_callers(case)
         return roles - VERIFIERS.difference(allowed)

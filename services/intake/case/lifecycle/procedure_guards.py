@@ -49,7 +49,8 @@ def awaits_papers_of_the_dead(facts: GuardInput) -> bool:
 
 def has_its_reporter_back(facts: GuardInput) -> bool:
     """The reporter is no longer absent, and still owes papers or an answer."""
-    case, application = facts.case, get_application(facts.case)
+    case = facts.case
+    application = get_application(facts.case)
     lacks_papers = bool(application and application.missing and application.to_check)
     is_owed = case.report.question_open or lacks_papers
     return is_owed and not (is_reporter_absent(case) or is_secret(case) or case.danger.is_active)

@@ -128,7 +128,8 @@ def start_wait(case: Case, calendar: Calendar, *, known_at: datetime | None = No
         case.waits_until is not None
         and (later := compute_end_of_day(case.waits_until, calendar)).at > ends.at
     ):
-        ends, reminder = later, max(reminder, later.at - _NOTICE)
+        ends = later
+        reminder = max(reminder, later.at - _NOTICE)
     return Wait(
         case_id=case.case_id,
         state=case.state,

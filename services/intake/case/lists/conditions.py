@@ -216,7 +216,8 @@ def _is_handed_to(account: UUID) -> Condition:
 
 def _awaits_follow_up(account: UUID, roles: frozenset[str]) -> Condition:
     """Return the condition that an account may check a case or make its return visit; see `Case.role_of`."""
-    wait, own_roles = _OWN_WAIT.c, sa.literal(sorted(roles), ARRAY(sa.Text))
+    wait = _OWN_WAIT.c
+    own_roles = sa.literal(sorted(roles), ARRAY(sa.Text))
     waits_for_role = sa.exists().where(
         wait.case_id == c.case_id,
         sa.or_(

@@ -75,7 +75,8 @@ def parse_filters(principal: Principal, request: ListCases | ExportFilters, *, m
     if mine:
         require_account_id(principal)
     is_handed = isinstance(request, ListCases) and request.handed_over
-    since, until = request.since or None, request.until or None
+    since = request.since or None
+    until = request.until or None
     if since is not None and until is not None and since >= until:
         raise Invalid("the period must end after it begins", field="until")
     return Filters(

@@ -36,7 +36,9 @@ _CACHED_QUERIES = 256
 
 def read_page(connection: Connection, listing: Listing, *, behind: Cursor | None, limit: int) -> list[UUID]:
     """Return the ids of up to `limit` cases of a list, starting after the cursor `behind`."""
-    shape, is_later, found = listing.shape, behind is not None, list[UUID]()
+    shape = listing.shape
+    is_later = behind is not None
+    found = list[UUID]()
 
     def add(query: Query, behind: Cursor | None, tags: Sequence[str] = ()) -> None:
         params = {

@@ -304,7 +304,9 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
     @cached_property
     def restriction(self) -> Restriction:
         """The limits on access to the case."""
-        accused, inherited, audience = self.accusation or Accusation(), self.privacy.inherited, self.audience
+        accused = self.accusation or Accusation()
+        inherited = self.privacy.inherited
+        audience = self.audience
         is_rescue = audience is CaseAudience.HIDDEN and (
             self.holds_danger or self.danger.rescue_of is not None
         )

@@ -75,7 +75,8 @@ def judge_agreement(before: Case, after: Case) -> Case:
     A passed check marks the agreement as kept, and a failed check as broken. Reopening the case makes it
     undecided again.
     """
-    agreement, is_redone = before.conclusion, after.work.cycle != before.work.cycle
+    agreement = before.conclusion
+    is_redone = after.work.cycle != before.work.cycle
     is_check = before.state is State.ANSWERED
     if agreement is None or agreement.finding not in AGREEMENTS or not (is_check or is_redone):
         return after

@@ -117,10 +117,8 @@ def get_caller_to_ask(
     """
     with database.reading() as connection:
         case = load_visible(connection, principal, query.case_id).case
-    account, is_secret = (
-        get_caller_with_question(case, principal),
-        case.confidential or case.is_bound_to_device,
-    )
+    account = get_caller_with_question(case, principal)
+    is_secret = case.confidential or case.is_bound_to_device
     return ReporterToCall(account_id=account, number=case.number, confidential=is_secret)
 
 
@@ -256,7 +254,8 @@ def _load_merged_reports(connection: Connection, main: Case, principal: Principa
 def _build_case_view(connection: Connection, found: VisibleCase, principal: Principal) -> CaseView:
     extras = reads.load_extras(connection, found.case.case_id, principal.account)
     view = build_view(found.case, principal, found.depth, extras)
-    follows, now = view.mine or extras.supported, cell_now(connection)
+    follows = view.mine or extras.supported
+    now = cell_now(connection)
     merged = _load_merged_reports(connection, found.case, principal)
     followed = bool(merged or extras.supporters)
     seen = [(each, find_merged_disclosure(principal, each, found.case)) for each in merged]

@@ -70,7 +70,8 @@ _CURSORS = Cursors(_Cursor)
 
 def list_own_reports(database: Database, principal: Principal, query: ListOwnReports) -> OwnReports:
     """Return a page of the caller's reports. Raises: Forbidden, MalformedCursor."""
-    account, behind = require_account_id(principal), _CURSORS.decode(query.cursor)
+    account = require_account_id(principal)
+    behind = _CURSORS.decode(query.cursor)
     reported_at, case_id = behind or (None, None)
     params = {"account": account, "reported_at": reported_at, "case_id": case_id, "limit": _PAGE + 1}
     with database.reading() as connection:

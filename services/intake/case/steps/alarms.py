@@ -51,7 +51,8 @@ def add_recognition(case: Case, found: Recognition | None, *, now: datetime) -> 
     """
     if found is None or case.state not in UNRESOLVED:
         return case.danger
-    due_at, alarm = now + _get_time_to_answer(found), case.current_alarm
+    due_at = now + _get_time_to_answer(found)
+    alarm = case.current_alarm
     if not case.danger.is_active:
         alarm = replace(_create_alarm(found, now), routed_to=alarm.routed_to)
         return replace(case.danger, is_active=True, status=DangerStatus.SUSPECTED, due_at=due_at, alarm=alarm)

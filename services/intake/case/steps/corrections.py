@@ -135,7 +135,8 @@ def add_text(
 
 def apply_addition(case: Case, command: AddText, actor: Actor, *, recognised: Recognition | None) -> Outcome:
     """Add text to a report, for an actor who is already authorized."""
-    now, actor = actor.now, actor.after(case)
+    now = actor.now
+    actor = actor.after(case)
     text = validation.clean_text(command.text, "text")
     evidence = validation.clean_evidence(command.evidence)
     row = check_step(case, Step.ADD_TEXT, actor, text=text, evidence=evidence)

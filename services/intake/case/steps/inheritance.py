@@ -13,7 +13,8 @@ def inherit(case: Case, source: Case) -> Case:
 
     `Case.restriction` ignores, for a rescue, any limit that would keep the rescuer from reading the case.
     """
-    own, passed = case.privacy.inherited, _get_inheritance(source)
+    own = case.privacy.inherited
+    passed = _get_inheritance(source)
     # A department that already has the work must be able to finish it.
     department = None if passed.accused_department in case.work.departments else passed.accused_department
     inherited = Inheritance(

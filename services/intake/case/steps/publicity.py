@@ -48,7 +48,8 @@ def follow(
 
     Raises: NotFound, Forbidden, ForeignGrid, IllegalTransition.
     """
-    case, account = joined.case, require_account_id(principal)
+    case = joined.case
+    account = require_account_id(principal)
     if not is_public_matter(case, categories):
         raise NotFound
     authorize(principal, FOLLOWERS, case.access_scope)
@@ -68,7 +69,8 @@ def unfollow(joined: SupportedCase, principal: Principal, *, now: datetime) -> M
 
     Raises: NotFound for somebody who does not follow; Forbidden for one who follows by a merged report.
     """
-    case, own = joined.case, joined.entry_of(principal.account)
+    case = joined.case
+    own = joined.entry_of(principal.account)
     if own is None:
         raise NotFound
     if own.from_case != case.case_id:

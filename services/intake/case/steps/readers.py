@@ -29,7 +29,8 @@ def update_readers(
     step: Outcome, before: Case, load_staff: Callable[[], tuple[str, ...]], *, now: datetime
 ) -> Outcome:
     """Screen a step's text, and add an event if the step has changed who may read the case."""
-    case, events = screen_step(step, before, load_staff), step.events
+    case = screen_step(step, before, load_staff)
+    events = step.events
     if case is step.case and _DECISIVE(case) == _DECISIVE(before):
         return step
     restriction = case.restriction

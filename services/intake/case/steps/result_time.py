@@ -17,7 +17,8 @@ def rule(case: Case, command: RuleOnResultTime, principal: Principal, *, now: da
     """Decide when the latest result counts as done: at the time the department claims, or on arrival."""
     actor = authorize_actor(case, Step.RULE_ON_RESULT_TIME, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
-    row, claim = check_step(case, Step.RULE_ON_RESULT_TIME, actor, text=reason), case.work.time_claim
+    row = check_step(case, Step.RULE_ON_RESULT_TIME, actor, text=reason)
+    claim = case.work.time_claim
     assert claim is not None, "only a case with a claim has this row"
     answered_at = claim.done_at if command.accepted else claim.received_at
     return advance(

@@ -65,7 +65,8 @@ def screen_step(
     work and dangers. So is the whole report if it is moved to a grid whose staff it names. With
     `tells_of_person`, the text reports a danger to a person and is always held.
     """
-    case, with_text = step.case, [each for each in step.entries if get_reporter_texts(each)]
+    case = step.case
+    with_text = [each for each in step.entries if get_reporter_texts(each)]
     transcripts = _get_new_transcripts(case, before)
     is_moved = case.place.grid != before.place.grid and any(
         each.step is Step.CORRECT_PLACE for each in step.entries
@@ -84,7 +85,8 @@ def screen_step(
     cannot_wait = case.state in UNRESOLVED and (
         case.is_pressing or case.classification.urgency is Urgency.URGENT
     )
-    must_wait, held = names_staff and not cannot_wait, case.privacy.held
+    must_wait = names_staff and not cannot_wait
+    held = case.privacy.held
     if held is None and with_text and (must_wait or tells_of_person):
         held = HeldWords(since=with_text[0].at, taken_by=with_text[0].actor)
     elif held is None and must_wait:

@@ -133,7 +133,8 @@ def give_up(case: Case, wait: Wait, *, followed: bool = False, now: datetime) ->
     """
     if (resumed := resume_unanswered(case, wait, followed=followed, now=now)) is not None:
         return resumed
-    deadline, related = Deadline(wait.due_at), Related(has_followers=followed)
+    deadline = Deadline(wait.due_at)
+    related = Related(has_followers=followed)
     row = find_timer_row(case, Step.GIVE_UP, now, request=deadline, related=related)
     if row is None:
         return None
@@ -179,7 +180,8 @@ def classify(
     the category is a rescue category (`is_rescue`).
     """
     actor = authorize_actor(case, Step.CLASSIFY, principal, command.expected_version, now=now)
-    former, case = case.place.grid, accept_place(case, area)
+    former = case.place.grid
+    case = accept_place(case, area)
     choice = NewCategory(category, unknown_departments)
     case = case.with_changes(asks_written=command.written if isinstance(command.written, bool) else None)
     classify_it = partial(

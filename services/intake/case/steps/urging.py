@@ -52,10 +52,12 @@ def urge(
 
     Raises: NotFound, NotOverdue, NotWithDepartment, UrgedToday, StaleVersion.
     """
-    case, account = joined.case, require_account_id(principal)
+    case = joined.case
+    account = require_account_id(principal)
     related = add_timing(Related(caller_follows=joined.entry_of(account) is not None), case, wait, now)
     actor = authorize_actor(case, Step.URGE, principal, command.expected_version, now=now, related=related)
-    row, earlier = check_step(case, Step.URGE, actor, related=related), case.work.list_urgers_on_day(now)
+    row = check_step(case, Step.URGE, actor, related=related)
+    earlier = case.work.list_urgers_on_day(now)
     waits_for = get_deadline(case, wait).waits_for
     departments = {} if waits_for else {"lead": case.work.lead, "co_handlers": case.work.co_handlers}
     return advance(

@@ -88,10 +88,8 @@ def find_version(connection: Connection, case_id: UUID) -> int | None:
 
 def load_extras(connection: Connection, case_id: UUID, account_id: UUID | None) -> CaseExtras:
     """Return the time limit and the supporter count of a case."""
-    wait, support = (
-        WaitStore.find(connection, [case_id]).get(case_id),
-        load_support(connection, case_id, account_id),
-    )
+    wait = WaitStore.find(connection, [case_id]).get(case_id)
+    support = load_support(connection, case_id, account_id)
     return CaseExtras(wait=wait, supporters=support.number, supported=support.own)
 
 
@@ -110,7 +108,8 @@ def find_main_id(connection: Connection, case: Case) -> UUID | None:
     """Return the case at the end of a merged case's chain of merges; None if it is not merged."""
     main_id, above = None, case.master_id
     while above is not None:
-        main_id, above = above, connection.scalar(_MASTER, {"case_id": above})
+        main_id = above
+        above = connection.scalar(_MASTER, {"case_id": above})
     return main_id
 
 

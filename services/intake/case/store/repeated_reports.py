@@ -70,7 +70,8 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
     is_own = new.report.reported_by in {By.RESIDENT, By.GRID_WORKER} and uow.principal.window_reports is None
     if not is_own or new.report.anonymous or new.danger.is_active or command.separate is True:
         return None
-    store, key = uow.store(SameWords), _hash_report(new.place.grid, new.report.text)
+    store = uow.store(SameWords)
+    key = _hash_report(new.place.grid, new.report.text)
     known = store.get(key) or ()
     for case in _load_own(new, known, uow):
         if case is None or case.state not in _JOINABLE or not _is_same_matter(new, case):
@@ -155,7 +156,8 @@ def find_repeated_report(new: Case, uow: UnitOfWork) -> Outcome | None:
     is_own = new.report.reported_by is By.RESIDENT and uow.principal.window_reports is None
     if new.incident_id is None or not is_own or new.report.anonymous or new.documents:
         return None
-    store, key = uow.store(JoinedReports), (new.incident_id, new.place.grid)
+    store = uow.store(JoinedReports)
+    key = (new.incident_id, new.place.grid)
     known = store.get(key) or ()
     for case in _load_own(new, known, uow):
         if case is not None and _SAID(case) == _SAID(new):

@@ -132,7 +132,8 @@ def _pass_on_privacy(case: Case, before: Case, uow: UnitOfWork) -> None:
     is_narrowed = inheritance.has_more_to_pass_on(case, before)
     if not (is_marked or is_narrowed):
         return
-    principal, store = uow.context.principal, uow.store(CaseStore)
+    principal = uow.context.principal
+    store = uow.store(CaseStore)
     actor = Actor(
         case.confidential_by or By.DISPATCHER, uow.now, None if principal is None else principal.account
     )

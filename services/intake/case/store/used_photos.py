@@ -36,10 +36,12 @@ def list_fingerprints(files: Iterable[Evidence]) -> list[str]:
 
 def note_photos(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
     """Record the photos that a step adds, and flag the timeline entry if a result's photo was used before."""
-    case, held = outcome.case, () if before is None else before.documents
+    case = outcome.case
+    held = () if before is None else before.documents
     if case.documents is held or not outcome.entries:
         return outcome
-    used, own = uow.store(UsedPhotos), {(each.sha256, each.stage, each.cycle) for each in held}
+    used = uow.store(UsedPhotos)
+    own = {(each.sha256, each.stage, each.cycle) for each in held}
     added = [each for each in case.documents if (each.sha256, each.stage, each.cycle) not in own]
     is_reused = any(map(used.get, list_fingerprints(each for each in added if each.stage is Stage.RESULT)))
     # Otherwise a department could try out whether somebody's photo is in a confidential report.

@@ -33,7 +33,9 @@ def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: 
     hotline's reason if it withdrew the case. A return is recorded for a new ticket too, so that a later file
     does not repeat it.
     """
-    change, sent_back, number = TicketChange(row=row.row), row.sent_back, row.number
+    change = TicketChange(row=row.row)
+    sent_back = row.sent_back
+    number = row.number
     returns = (case.returns or None) if case else None
     if sent_back and answer.startswith(OWN_ANSWER):
         # The district has not sent this ticket back, so any return is the city's.

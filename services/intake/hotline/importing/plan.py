@@ -21,7 +21,9 @@ def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[
     former = {each.ticket: wrong for wrong, each in displaced.items()}
     secret = {each.row for each in rows if each.confidential}
     secret |= {kept for row, kept in superseded.items() if row in secret}
-    quotable, urgent, ordinary = {*known, *map(_get_key, rows)}, list[PlannedRow](), list[PlannedRow]()
+    quotable = {*known, *map(_get_key, rows)}
+    urgent = list[PlannedRow]()
+    ordinary = list[PlannedRow]()
     for each in rows:
         key = _get_key(each)
         owner = owners.get(key)
@@ -98,7 +100,8 @@ def _find_renumberings(tickets: Collection[RowOutline]) -> dict[str, Renumbering
         if each.match.case_id is None:
             new.setdefault(remove_remarks(each.excerpt), []).append(each.number)
     for each in tickets:
-        text, case_id = _get_other_text(each), each.match.case_id
+        text = _get_other_text(each)
+        case_id = each.match.case_id
         if case_id and text is not None and len(right := new.pop(remove_remarks(text), [])) == 1:
             found[each.number] = Renumbering(case_id=case_id, ticket=right[0])
     return found

@@ -34,7 +34,8 @@ def _plan_changes(
     database: Database, principal: Principal, query: asks.PlanChanges
 ) -> list[asks.TicketChange]:
     numbers = tuple(each.number for each in query.rows if not each.is_new)
-    known, changes = _index(find_tickets(database, principal, FindTickets(tickets=numbers)).items), {}
+    known = _index(find_tickets(database, principal, FindTickets(tickets=numbers)).items)
+    changes = {}
     returned = FindTicketResults(tickets=tuple(each.number for each in query.rows if each.sent_back))
     withdrawals = find_ticket_results(database, principal, returned).withdrawals if returned.tickets else {}
     for row in query.rows:

@@ -61,7 +61,8 @@ def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
     guards.check_recent(finish.at, uow.now)
     if command.score is not None:
         guards.check_score(command.score)
-    answers, key = uow.store(Answers), (case.case_id, finish.main.case_id, finish.cycle)
+    answers = uow.store(Answers)
+    key = (case.case_id, finish.main.case_id, finish.cycle)
     if (before := answers.get(key)) is None or not before.is_about(finish):
         before = Answer(asked_at=max(uow.now, finish.at))
     if command.fixed is None:

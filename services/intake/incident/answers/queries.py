@@ -64,7 +64,8 @@ def get_outcome(database: Database, principal: Principal, query: GetOutcome) -> 
             return MergedOutcome()
         main = finish.main
         key = (case.case_id, main.case_id, finish.cycle)
-        said, now = Answers.find(connection, [key]).get(key), cell_now(connection)
+        said = Answers.find(connection, [key]).get(key)
+        now = cell_now(connection)
     said = said if said and said.is_about(finish) else None
     outcome = MergedOutcome(
         finished_at=finish.at,

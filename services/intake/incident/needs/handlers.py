@@ -37,7 +37,8 @@ def answer_request(message: AnswerHelpRequest, uow: UnitOfWork) -> CaseReceipt:
     """Record what was done about a help request. Raises: Forbidden, NotFound, Invalid, TextTooLong."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
-    case, store = load_for_command(uow, message.case_id), uow.store(HelpRequests)
+    case = load_for_command(uow, message.case_id)
+    store = uow.store(HelpRequests)
     request = store.get(case.case_id)
     if request is None or not is_staff_for(uow.principal, case.access_scope):
         raise NotFound

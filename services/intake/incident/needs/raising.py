@@ -49,7 +49,8 @@ def raise_request(case: Case, uow: UnitOfWork, *, said_yes: bool = False, chosen
     The home is also put on the roll call if its report has joined an incident and names a building. `chosen`
     is the incident that the reporter named, which a private or late report does not join.
     """
-    store, joined = uow.store(HelpRequests), _find_incident(case, uow)
+    store = uow.store(HelpRequests)
+    joined = _find_incident(case, uow)
     known = store.get(case.case_id) or HelpRequest(case_id=case.case_id, raised_at=uow.now)
     may_list = joined and not case.is_private_matter
     building = case.place.building.code if may_list and case.place.building else None

@@ -47,18 +47,21 @@ _INTERNAL = {IncidentLogKind.NOTE, IncidentLogKind.DISMISSED}
 def list_incidents(database: Database, principal: Principal, _query: ListIncidents) -> IncidentList:
     """Return the incidents whose page the caller may read."""
     with database.reading() as connection:
-        found, now = IncidentStore.read(connection, _LATEST, {}), cell_now(connection)
+        found = IncidentStore.read(connection, _LATEST, {})
+        now = cell_now(connection)
     return IncidentList(items=tuple(each.to_public_view(now) for each in found if _may_read(principal, each)))
 
 
 def get_incident(database: Database, principal: Principal, query: GetIncident) -> IncidentView:
     """Return an incident's page. Raises: NotFound."""
     with database.reading() as connection:
-        incident, main_id = _load(connection, principal, query), query.incident_id
+        incident = _load(connection, principal, query)
+        main_id = query.incident_id
         counts, buildings = reads.count_households(
             connection, main_id, confidential=get_visibility(principal).confidential
         )
-        main, is_staff = find_case(connection, main_id), _is_staff(principal, incident)
+        main = find_case(connection, main_id)
+        is_staff = _is_staff(principal, incident)
         for_lead = get_visibility(principal).department == incident.lead
         return IncidentView(
             incident=incident.to_public_view(cell_now(connection)),
@@ -81,7 +84,8 @@ def get_incident(database: Database, principal: Principal, query: GetIncident) -
 def list_reports(database: Database, principal: Principal, query: ListIncidentReports) -> IncidentReports:
     """Return a page of the reports that have joined, or that could. Raises: NotFound."""
     with database.reading() as connection:
-        incident, visibility = _load(connection, principal, query), get_visibility(principal)
+        incident = _load(connection, principal, query)
+        visibility = get_visibility(principal)
         for_lead = not query.unjoined and get_visibility(principal).department == incident.lead
         found = reads.list_reports(
             connection,
@@ -184,7 +188,8 @@ def _decide_disclosure(case: Case, principal: Principal, main: Case | None = Non
 
 def _build_case_view(case: Case, disclosure: Disclosure, *, with_words: bool) -> IncidentCase:
     """Return a case's progress, with as much of its place and text as the disclosure allows."""
-    shown, excerpt = hide_unreadable(case, disclosure), build_excerpt(case, disclosure)
+    shown = hide_unreadable(case, disclosure)
+    excerpt = build_excerpt(case, disclosure)
     building = shown.place.building.code if shown.place.building and disclosure.exactly else None
     view = replace(
         _build_progress_view(shown), building=building, address=excerpt.address, excerpt=excerpt.excerpt

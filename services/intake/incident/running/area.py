@@ -27,7 +27,9 @@ class Area(NamedTuple):
 
 def load_area(codes: Iterable[str], uow: UnitOfWork) -> Area:
     """Return the area of those communities, grids and buildings that exist today."""
-    chosen, store, grids = filter_valid_codes(*sorted(set(codes))), uow.store(PlaceStore), list_grids(uow)
+    chosen = filter_valid_codes(*sorted(set(codes)))
+    store = uow.store(PlaceStore)
+    grids = list_grids(uow)
     store.prefetch(chosen)
     touched = {}
     for place in filter(None, map(store.get, chosen)):
@@ -68,7 +70,8 @@ def find_rival(
 def _areas_overlap(one: JoinTarget, other: JoinTarget, connection: Connection) -> bool:
     if not set(one.places).isdisjoint(other.places):
         return True
-    shared, chosen = set(one.grids) & set(other.grids), {*one.places, *other.places}
+    shared = set(one.grids) & set(other.grids)
+    chosen = {*one.places, *other.places}
     return any(chosen & {grid.code, grid.parent} for grid in PlaceStore.find(connection, shared).values())
 
 

@@ -57,7 +57,8 @@ def open_incident(command: OpenIncident, uow: UnitOfWork) -> IncidentReceipt:
     _check_dispatcher(uow)
     if uow.store(CaseStore).get(command.incident_id) or uow.store(IncidentStore).get(command.incident_id):
         raise Conflict
-    current, incident = uow.store(CurrentIncidents), _draft_incident(command, uow)
+    current = uow.store(CurrentIncidents)
+    incident = _draft_incident(command, uow)
     proposal = next(
         (each for each in current.all() if each.incident_id == command.proposal and not each.is_public), None
     )
@@ -71,11 +72,9 @@ def open_incident(command: OpenIncident, uow: UnitOfWork) -> IncidentReceipt:
     kind, news = IncidentLogKind.UPDATE, IncidentNews.PLANNED
     if starts_at <= uow.now:
         _check_no_overlap(incident, uow)
-        incident, kind, news = (
-            steps.open_with_main_case(incident, uow),
-            IncidentLogKind.OPENED,
-            IncidentNews.OPENED,
-        )
+        incident = steps.open_with_main_case(incident, uow)
+        kind = IncidentLogKind.OPENED
+        news = IncidentNews.OPENED
     if proposal is not None:
         steps.dismiss(proposal, uow, role=Role.DISPATCHER)
     incident = save_with_log_entry(

@@ -102,7 +102,8 @@ class _Burst(NamedTuple):
 def propose_all(database: Database) -> None:
     """Propose each new burst once, and dismiss the proposals that are a day old or were dealt with."""
     with database.reading() as connection:
-        now, current = cell_now(connection), list_current_incidents(connection)
+        now = cell_now(connection)
+        current = list_current_incidents(connection)
         bursts = _find_bursts(connection, get_suggester(database), current, now=now)
     proposed = _index_proposals(current)
     lapsed = {
@@ -134,7 +135,8 @@ def list_proposals(
         current = list_current_incidents(connection)
         if not current:
             return IncidentProposals(items=())
-        now, proposed = cell_now(connection), _index_proposals(current)
+        now = cell_now(connection)
+        proposed = _index_proposals(current)
         bursts = _find_bursts(connection, get_suggester(database), current, now=now) if proposed else {}
         held = tuple(list_held(connection, current, now))
     items = (

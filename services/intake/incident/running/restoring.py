@@ -58,7 +58,9 @@ def select_affected(incident: Incident, area: Parts) -> Parts:
 
 def name_parts(parts: Parts, area: Parts, incident: Incident) -> tuple[str, ...]:
     """Return the largest places that consist of these parts, and lie wholly in the incident's area."""
-    others, chosen, names = {code for each in area - parts for code in each}, set(incident.places), set()
+    others = {code for each in area - parts for code in each}
+    chosen = set(incident.places)
+    names = set()
     for part in parts:
         first = next(index for index, code in enumerate(part) if code in chosen)
         names.add(next(code for code in part[first:] if code not in others))

@@ -41,7 +41,8 @@ class CurrentIncidents(Store[str, tuple[UUID, ...]]):
 
     def all(self) -> list[Incident]:
         """Return the incidents, with the changes of this unit of work."""
-        ids, store = self.get(self._KEY) or (), self._uow.store(IncidentStore)
+        ids = self.get(self._KEY) or ()
+        store = self._uow.store(IncidentStore)
         store.prefetch(ids)
         return [each for each in map(store.get, ids) if each is not None and each.ended_at is None]
 

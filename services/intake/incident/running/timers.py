@@ -40,7 +40,8 @@ def advance_all(database: Database) -> None:
         current = [each for each in list_current_incidents(connection) if each.is_public]
         if not current:
             return
-        now, mains = cell_now(connection), CaseStore.find(connection, [each.incident_id for each in current])
+        now = cell_now(connection)
+        mains = CaseStore.find(connection, [each.incident_id for each in current])
         yesterday = to_local_day(now - timedelta(days=1))
         changes = [each for each in load_grid_changes(connection) if each.day >= yesterday]
     for each in current:
@@ -69,7 +70,8 @@ def _find_due_step(incident: Incident, main: Case | None, now: datetime) -> _Ste
         return _begin if incident.state is IncidentState.PLANNED and incident.starts_at <= now else None
     if main.ending.closed_at is not None:
         return _end
-    lead, category = main.work.lead or incident.lead, main.classification.category or incident.category
+    lead = main.work.lead or incident.lead
+    category = main.classification.category or incident.category
     if lead != incident.lead or not incident.is_about(category, main.traits.meaning):
         return partial(_copy_from_main_case, lead=lead, category=category, meaning=main.traits.meaning)
     return None
@@ -77,7 +79,8 @@ def _find_due_step(incident: Incident, main: Case | None, now: datetime) -> _Ste
 
 def _begin(incident: Incident, uow: UnitOfWork) -> None:
     """Open a planned incident, or dismiss it if its area, category or lead is no longer valid."""
-    area, category = load_area(incident.places, uow), find_category(uow, incident.category)
+    area = load_area(incident.places, uow)
+    category = find_category(uow, incident.category)
     is_valid = category and category.may_be_incident and category.traits.meaning == incident.meaning
     if not (area.grids and is_valid) or find_unknown_departments(uow, [incident.lead]):
         steps.dismiss(incident, uow, role=SYSTEM, reason=_OUTDATED)

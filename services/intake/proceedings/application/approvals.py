@@ -27,7 +27,8 @@ def get_approval(case: Case) -> Approval | None:
     """Return an application's current approval; None if there is none, or the case is secret."""
     if is_secret(case):
         return None
-    application, decision = get_application(case), get_decision(case)
+    application = get_application(case)
+    decision = get_decision(case)
     if not (application and decision and case.report.reporter_id) or decision.finding is not Finding.APPROVED:
         return None
     return Approval(
@@ -52,6 +53,7 @@ def _publish_batch(database: Database) -> int:
         taken = uow.connection.execute(_TAKE, {"limit": _BATCH_SIZE}).all()
         cases = CaseStore.find(uow.connection, [case_id for case_id, _ in taken]) if taken else {}
         for case_id, sent in taken:
-            event, subject = seal_event(case_id, get_approval(cases[case_id])), f"approval:{case_id}"
+            event = seal_event(case_id, get_approval(cases[case_id]))
+            subject = f"approval:{case_id}"
             uow.outbox.event(event, subject=subject, sequence=sent, ordering_key=subject)
         return len(taken)

@@ -73,7 +73,8 @@ def load_catalogue(connection: Connection, day: date) -> Catalogue:
     services = [each for each in known if each.traits.has(Flag.CATALOGUE)]
     leads = {each.code: each.department for each in services if each.in_force(day)}
     departments = _list_district_departments(connection)
-    entries, meanings = {each.code: each for each in _place_examples(services, day)}, index_meanings(known)
+    entries = {each.code: each for each in _place_examples(services, day)}
+    meanings = index_meanings(known)
     for stored in CatalogueItems.read(connection, "ORDER BY category, name", {}):
         if meanings.get(stored.category) == stored.meaning:
             entries[stored.code] = msgspec.convert(asdict(stored), CatalogueItem)
@@ -120,7 +121,8 @@ def save_item(command: SaveCatalogueItem, uow: UnitOfWork) -> CatalogueReceipt:
     """Add or change a service. Raises: Forbidden, NotFound, Invalid."""
     if not uow.principal.has(Role.OPERATOR):
         raise Forbidden
-    known, item = load_catalogue(uow.connection, to_local_day(uow.now)), _build_item(command)
+    known = load_catalogue(uow.connection, to_local_day(uow.now))
+    item = _build_item(command)
     if command.code not in {None, *(each.code for each in known.items)}:
         raise NotFound
     category = find_category(uow, item.category)

@@ -69,7 +69,8 @@ def _check_not_repeated(command: TakeApplication, uow: UnitOfWork) -> None:
     Somebody who was refused may apply again at once, and so may somebody who needs urgent relief again.
     """
     for case in CaseStore.fetch(uow.connection, _LISTED.where(IS_OPEN, c.reporter_id == command.applicant)):
-        application, decision = get_application(case), get_decision(case)
+        application = get_application(case)
+        decision = get_decision(case)
         if application is None or application.item.code != command.item or not _is_own(case, uow.principal):
             continue
         if case.state in UNRESOLVED:

@@ -72,7 +72,8 @@ def send_papers(case: Case, command: SupplyPapers, principal: Principal, *, now:
     """上传材料: add photos of papers, for the window to check."""
     actor = authorize_actor(case, Step.SEND_PAPERS, principal, command.expected_version, now=now)
     evidence = filter_new_evidence(case, validation.clean_evidence(command.evidence))
-    row, before = check_step(case, Step.SEND_PAPERS, actor, evidence=evidence), get_application(case)
+    row = check_step(case, Step.SEND_PAPERS, actor, evidence=evidence)
+    before = get_application(case)
     assert before is not None, "only an application has this row"
     if command.received or command.text:
         raise Forbidden

@@ -109,10 +109,8 @@ def supply(
     before = get_application(case)
     step = Step.CHECK_PAPERS if before is not None and before.to_check else Step.SUPPLY_PAPERS
     actor = authorize_actor(case, step, principal, command.expected_version, now=now)
-    evidence, note = (
-        validation.clean_evidence(command.evidence),
-        validation.clean_text(command.text or "", "text"),
-    )
+    evidence = validation.clean_evidence(command.evidence)
+    note = validation.clean_text(command.text or "", "text")
     row = check_step(case, step, actor, evidence=evidence)
     assert before is not None, "only an application has this row"
     application = replace(
@@ -158,7 +156,8 @@ def void(case: Case, command: VoidCertificate, principal: Principal, *, now: dat
     """作废证明: take back the approval of a certificate, so that it cannot be printed again."""
     actor = authorize_actor(case, Step.VOID_CERTIFICATE, principal, command.expected_version, now=now)
     reason = validation.clean_text(command.reason, "reason")
-    row, application = check_step(case, Step.VOID_CERTIFICATE, actor, text=reason), get_application(case)
+    row = check_step(case, Step.VOID_CERTIFICATE, actor, text=reason)
+    application = get_application(case)
     assert application is not None, "only an application has this row"
     record = replace(get_record(case), application=replace(application, voided=True), conclusion=None)
     return advance(
@@ -177,7 +176,8 @@ def pass_on(
     """Ask for the missing papers, issue the certificate or classify, unless a dispatcher has to act."""
     if case.state is not State.REPORTED or destination.category is None or waits_for_dispatcher(case):
         return Outcome(case, (), ())
-    item, is_urgent = application.item, case.classification.urgency is Urgency.URGENT
+    item = application.item
+    is_urgent = case.classification.urgency is Urgency.URGENT
     if application.missing and not (is_urgent or has_reporter_died(case)):
         return _notify_missing(case, application, principal, now)
     application = replace(application, accepted_on=to_local_day(now))

@@ -14,7 +14,8 @@ _GRANTS = frozenset({Finding.APPROVED, Finding.UPHELD, Finding.PARTLY_UPHELD})
 
 def list_findings(case: Case, shown: Sequence[CaseAbsence]) -> tuple[Finding, ...]:
     """Return the conclusions that the caller may record, given the absences that they are `shown`."""
-    known, findings = _list_known(case, shown), case.restriction.rules.findings
+    known = _list_known(case, shown)
+    findings = case.restriction.rules.findings
     if not known:
         return findings
     barred = AGREEMENTS if _bars_agreement(case, known) else ()

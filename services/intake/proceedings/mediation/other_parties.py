@@ -35,8 +35,10 @@ def build_record(case: Case, account: UUID | None) -> CaseProceeding | None:
 
     Returns None if there are none yet, because a party should learn of a dispute from the mediator.
     """
-    mediation, agreement = get_mediation(case), _get_agreement(case)
-    meetings, broken = mediation.meetings if mediation.consents else (), get_record(case).broken_agreement
+    mediation = get_mediation(case)
+    agreement = _get_agreement(case)
+    meetings = mediation.meetings if mediation.consents else ()
+    broken = get_record(case).broken_agreement
     if account not in list_informed(case) or not (meetings or agreement or broken):
         return None
     return CaseProceeding(
@@ -55,7 +57,8 @@ def inform(step: Outcome, before: Case | None, *, now: datetime) -> Outcome:
     """Add an event if a step has news for the other parties, or if one of them may no longer know of it."""
     if step.case.procedure is Procedure.DISPUTE and _tells_of_danger(step):
         step = mark_danger(step)
-    case, parties = step.case, list_informed(step.case)
+    case = step.case
+    parties = list_informed(step.case)
     news = _find_news(case, before) if parties else None
     excluded = tuple(each for each in (list_informed(before) if before else ()) if each not in parties)
     if news is None and not excluded:
@@ -86,5 +89,6 @@ def _find_news(case: Case, before: Case | None) -> PartyNews | None:
 
 def _get_agreement(case: Case) -> Conclusion | None:
     """Return the agreement once it is valid, which is when the case is answered."""
-    conclusion, is_answered = case.conclusion, SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
+    conclusion = case.conclusion
+    is_answered = SIX_STEPS[case.state] >= SIX_STEPS[State.ANSWERED]
     return conclusion if is_answered and conclusion and conclusion.finding in AGREEMENTS else None

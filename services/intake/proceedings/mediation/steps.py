@@ -89,7 +89,8 @@ def _report(
     """Report a dispute with its parties and the category of `context`, without classifying it."""
     if not principal.has(Role.CLERK, Role.GRID_WORKER):
         raise Forbidden
-    category, is_clerk = context.category, principal.has(Role.CLERK)
+    category = context.category
+    is_clerk = principal.has(Role.CLERK)
     if category and category.traits.procedure is not Procedure.DISPUTE:
         raise Invalid("choose a category of disputes", field="category")
     shared = {*command.__struct_fields__} & {*ReportCase.__struct_fields__} - {"category"}
@@ -128,7 +129,8 @@ def open_mediation(case: Case, command: OpenMediation, principal: Principal, *, 
     """受理调解: record or correct the parties and the mediator, who then may not do the follow-up."""
     actor = authorize_actor(case, Step.OPEN_MEDIATION, principal, command.expected_version, now=now)
     row = check_step(case, Step.OPEN_MEDIATION, actor)
-    parties, lay = [each.person_id for each in command.parties], command.lay_mediator_id
+    parties = [each.person_id for each in command.parties]
+    lay = command.lay_mediator_id
     mediator = lay or command.mediator_id or require_account_id(principal)
     if len(parties) < MIN_PARTIES or len({*parties, mediator}) <= len(parties):
         raise Invalid(
@@ -173,7 +175,8 @@ def record_meeting(
 
 
 def _add_meeting(case: Case, command: RecordMediationMeeting, actor: Actor) -> Outcome:
-    text, before = validation.clean_text(command.text, "text"), get_mediation(case)
+    text = validation.clean_text(command.text, "text")
+    before = get_mediation(case)
     row = check_step(case, Step.RECORD_MEDIATION_MEETING, actor, text=text, request=Meeting(command.violence))
     if command.on > to_local_day(actor.now):
         raise OccurredInFuture

@@ -62,7 +62,8 @@ def link(command: commands.LinkPetition, uow: UnitOfWork) -> CaseReceipt:
 def request_review(command: commands.RequestPetitionReview, uow: UnitOfWork) -> CaseReceipt:
     """请求复查: report the review as a case of its own, for which the centre chooses a department."""
     case, row, actor = _load(command, uow)
-    text, review_id = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH), uuid5(case.case_id, "review")
+    text = fit_text(command.text, "text", 1, MAX_TEXT_LENGTH)
+    review_id = uuid5(case.case_id, "review")
     if uow.store(CaseStore).get(review_id) is not None:
         raise Conflict("a review has been requested already; add your words to that case")
     grid = get_current_area(uow, case)
@@ -98,7 +99,8 @@ def list_open_petitions(database: Database, principal: Principal, _query: ListOp
 
 def _load(command: CaseCommand, uow: UnitOfWork) -> tuple[Case, Row, Actor]:
     """Load a petition and authorize the caller for a step. Raises: NotFound, Forbidden, IllegalTransition."""
-    case, principal = load_for_command(uow, command.case_id), uow.principal
+    case = load_for_command(uow, command.case_id)
+    principal = uow.principal
     if not (find_disclosure(principal, case) or find_department_disclosure(principal, case)):
         raise NotFound
     step = Step(command.method)

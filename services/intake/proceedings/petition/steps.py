@@ -31,7 +31,8 @@ def accept(case: Case, row: Row, actor: Actor, leader_post: str) -> Outcome:
 
     Raises: Conflict, Invalid.
     """
-    petition, today = get_petition(case), to_local_day(actor.now)
+    petition = get_petition(case)
+    today = to_local_day(actor.now)
     procedure_guards.check_reviewers(case, [case.work.lead])
     leader = fit_text(leader_post, "leader_post", 0, MAX_POST_LENGTH) or petition.leader_post
     if case.traits.has(Flag.BACKLOG) and not leader:
@@ -86,7 +87,8 @@ def build_review_case(case: Case, actor: Actor, request: SecondCase, *, answer: 
 
     Raises: Conflict.
     """
-    petition, today = get_petition(case), to_local_day(actor.now)
+    petition = get_petition(case)
+    today = to_local_day(actor.now)
     if (
         actor.by is By.REPORTER
         and today > to_local_day(case.ending.closed_at or actor.now) + rules.REVIEW_WITHIN

@@ -72,7 +72,8 @@ def request_code(database: Database, context: Context, query: RequestCode) -> Co
     channel, outlet = _find_code_channel(), get_sink()
     if channel is None and outlet is None:
         raise Unavailable("codes cannot be sent here; please go to the community service centre")
-    request_id, code = uuid4(), f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
+    request_id = uuid4()
+    code = f"{secrets.randbelow(10**DIGITS):0{DIGITS}d}"
     phone_index = b"".join(get_person_settings().vault.list_person_indexes(phone, column="phone"))
     address_index = get_person_settings().vault.index(query.address, column="address")
     with database.writing(context) as uow:

@@ -30,7 +30,8 @@ def confirm_phone(message: ConfirmPhone, uow: UnitOfWork) -> PhoneConfirmed:
 
     Raises: Forbidden, UnknownPerson, Conflict, Invalid.
     """
-    principal, changes = uow.principal, uow.store(PhoneChangeStore)
+    principal = uow.principal
+    changes = uow.store(PhoneChangeStore)
     if not principal.has(*CENTRE):
         raise Forbidden
     person = uow.store(PersonStore).get(message.person_id)

@@ -105,7 +105,8 @@ def build_plan(
     suggests that they have left. Each row in `separate_rows` is a different person from the earlier row with
     the same name.
     """
-    plan, rows = Plan([], []), []
+    plan = Plan([], [])
+    rows = []
     reader = PresenceReader(table.columns, STAFF)
     for line, absence in map(reader.read, iter_yielding(table.lines)):
         if absence is not None and (absence.is_certain or line.number not in present_rows):
@@ -172,7 +173,8 @@ class _Accounts:
 
     def identify_person(self, rows: Rows) -> Person:
         """Return the person that these rows describe, with their account or a new login. Raises: RowError."""
-        login, name = _find_identifier(rows, "login"), rows[0].name
+        login = _find_identifier(rows, "login")
+        name = rows[0].name
         if len({row.id_number for row in rows} - {""}) > 1:
             raise RowError("login_shared", login=login)
         if login and self._names.setdefault(login, name) != name:

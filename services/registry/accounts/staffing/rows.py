@@ -91,10 +91,8 @@ def parse_row(line: Line, directory: Directory) -> StaffRow:
         raise RowError("columns_differ", given=LAYOUT.get_heading(min(line.differing)))
     name = _validate_name(read_name(line))
     appointments = tuple(dict.fromkeys(_parse_appointments(line, directory)))
-    login, email = (
-        _restore_digits(_read_cell(line, "login")).lower(),
-        compact(_read_cell(line, "email")).lower(),
-    )
+    login = _restore_digits(_read_cell(line, "login")).lower()
+    email = compact(_read_cell(line, "email")).lower()
     if login and not is_login(login):
         raise RowError("unfit_login")
     is_unfit = bool(email) and not is_address(email)
@@ -232,7 +230,8 @@ def _parse_grid_appointments(
     within = directory.get_community(community) if community else None
     if within is None and unit:
         with suppress(RowError):
-            within, unit = directory.get_community(unit), ""
+            within = directory.get_community(unit)
+            unit = ""
     named = _split_names(grids or unit, missing="grid_missing") if grids or unit else []
     for found in [directory.get_grid(each, within) for each in named] or [directory.get_only_grid(within)]:
         yield Appointment(roles=(Role.GRID_WORKER,), community=found.parent, grid=found.code)

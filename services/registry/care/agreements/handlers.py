@@ -111,7 +111,8 @@ def settle_pledge(command: asks.SettlePledge, uow: UnitOfWork) -> AgreementRecei
 
 def _apply_step(step: Step, agreement_id: UUID, uow: UnitOfWork) -> Agreement:
     """Load an agreement of the caller's community and return it in the state after `step`."""
-    community, found = require_own_community(uow.principal), uow.store(Agreements).get(agreement_id)
+    community = require_own_community(uow.principal)
+    found = uow.store(Agreements).get(agreement_id)
     if found is None or found.community != community:
         raise NotFound
     return replace(found, state=transition(found.state, step, _CLERK).target)

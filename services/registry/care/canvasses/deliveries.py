@@ -26,7 +26,8 @@ _DEPUTY = "社区服务中心"
 
 def update_delivery(canvass: Canvass, target: Target, message: AnswerCanvass, uow: UnitOfWork) -> None:
     """Open an errand if a target's newest answer asks for supplies; end those of corrected answers."""
-    answer, store = target.answers[-1], uow.store(Commitments)
+    answer = target.answers[-1]
+    store = uow.store(Commitments)
     for answer_id in answer.replaces:
         earlier = store.get(_derive_errand_id(target, answer_id))
         # Help in a danger does not replace the water that was asked for.

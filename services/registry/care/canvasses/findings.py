@@ -20,7 +20,8 @@ def update_watches(canvass: Canvass, target: Target, uow: UnitOfWork) -> None:
 
     Somebody who needs urgent help in a roll call is not well, so their watch's alarm goes on.
     """
-    answer, entries = target.answers[-1], uow.store(Entries)
+    answer = target.answers[-1]
+    entries = uow.store(Entries)
     if entry := entries.get(answer.entry_id):
         if canvass.incident_id and answer.result is Result.FAILED:
             visit_signs.retract_entry(entry, uow)

@@ -30,7 +30,8 @@ _DELETE_EMPTY = sa.delete(parts).where(
 def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
     """Move the open targets of running canvasses to their persons' homes, and tell the new grid workers."""
     homes = {each.person_id: home for each in changes if (home := find_present_home(each))}
-    news, query = Newsletter(uow), _select_open(equals_any(targets.c.person_id, homes))
+    news = Newsletter(uow)
+    query = _select_open(equals_any(targets.c.person_id, homes))
     found = uow.store(Targets).lock_selected(query.order_by(targets.c.target_id).with_for_update())
     followed = {each.canvass_id for each in found}
     for target in found:

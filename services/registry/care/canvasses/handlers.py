@@ -93,7 +93,8 @@ def _write_diary(target: Target, answer: Answer, uow: UnitOfWork, *, grid: str, 
 
     For a correction, the existing entry is corrected if the caller is allowed to correct it.
     """
-    entries, met = uow.store(Entries), _MET.get(answer.result) if target.household else None
+    entries = uow.store(Entries)
+    met = _MET.get(answer.result) if target.household else None
     entry_ids = {each.answer_id: each.entry_id for each in target.answers}
     earlier = entries.get(entry_ids[answer.replaces[0]]) if answer.replaces else None
     if earlier and earlier.household == target.household and may_correct(uow.principal, earlier):

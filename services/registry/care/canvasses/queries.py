@@ -202,7 +202,8 @@ def _load_and_log_access(database: Database, principal: Principal, found: Progre
     )
     with_needs = (each.person.person_id for each in views if each.person and each.needs)
     residents.log_access(database, principal, (), persons=with_needs, fields=(FACTS,))
-    by_building, questions = defaultdict(list), len(canvass.questions)
+    by_building = defaultdict(list)
+    questions = len(canvass.questions)
     for view in views:
         by_building[view.building].append(view)
     return CanvassView(

@@ -30,7 +30,8 @@ def remind_all(database: Database) -> None:
         found = unreached.list_by_grid(connection, listed_after=now - _REMINDED_FOR)
     for canvass_id in {each.canvass_id for each in found}:
         own = [each for each in found if each.canvass_id == canvass_id]
-        last, first_due_at = own[0].reminded_at, min(each.due_at for each in own)
+        last = own[0].reminded_at
+        first_due_at = min(each.due_at for each in own)
         # The heads hear once a day, even if grids become overdue at different times.
         tells_heads = is_due_daily(first_due_at, reminded_at=last, now=now)
         overdue = [each for each in own if tells_heads and each.due_at <= now]

@@ -19,10 +19,8 @@ def add_home(event: HelpRequested, uow: UnitOfWork) -> None:
     canvass_id, building = event.incident_id, event.building
     if canvass_id is None or building is None:
         return
-    target_id, part = (
-        _find_unused_id(canvass_id, event.case_id, uow),
-        uow.store(Parts).get((canvass_id, building)),
-    )
+    target_id = _find_unused_id(canvass_id, event.case_id, uow)
+    part = uow.store(Parts).get((canvass_id, building))
     if target_id is None and not (part and part.ended_at):
         return
     if uow.store(Canvasses).get(canvass_id) is None:

@@ -62,7 +62,8 @@ def start_roll_call(message: StartRollCall, uow: UnitOfWork) -> CanvassReceipt:
     """Add everybody at risk to an incident's roll call, and notify their grid workers. Raises: Forbidden."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
-    canvass_id, targets = message.incident_id, uow.store(Targets)
+    canvass_id = message.incident_id
+    targets = uow.store(Targets)
     canvass = uow.store(Canvasses).get(canvass_id)
     if canvass is None or canvass.started_by is None:
         started = build_roll_call(
@@ -111,7 +112,8 @@ def get_roll_call(database: Database, principal: Principal, query: GetRollCall) 
             for each in repository.list_targets(connection, found):
                 results[each.building][Result.GONE if each.target_id in departed else _get_result(each)] += 1
                 supplies[each.building] += each.needs_supplies
-        grids, workers = _load_parents(connection, results), load_workers(connection)
+        grids = _load_parents(connection, results)
+        workers = load_workers(connection)
         ended = closing.list_buildings(connection, canvass, ended=True)
         closings = closing.list_closings(connection, canvass, results)
     buildings = tuple(
@@ -182,15 +184,14 @@ def reveal_unreached(database: Database, context: Context, query: RevealUnreache
         raise Forbidden
     with database.writing(context) as uow:
         connection = uow.connection
-        canvass, grids = (
-            _find_roll_call(connection, query.incident_id),
-            _list_visible_grids(connection, principal),
-        )
+        canvass = _find_roll_call(connection, query.incident_id)
+        grids = _list_visible_grids(connection, principal)
         running = repository.list_progress(connection, grids, only=query.incident_id, running=True)
         if canvass is None or not running or query.building not in running[0].buildings:
             raise NotFound
         found = running[0]._replace(buildings=[query.building])
-        departed, today = repository.find_departed(connection, found), to_local_day(uow.now)
+        departed = repository.find_departed(connection, found)
+        today = to_local_day(uow.now)
         left = [
             each
             for each in repository.list_targets(connection, found)
@@ -245,7 +246,8 @@ def _notify_workers(
 
     Where a grid has no worker, its community is notified.
     """
-    grids, workers = set(_load_parents(uow.connection, buildings).values()), load_workers(uow.connection)
+    grids = set(_load_parents(uow.connection, buildings).values())
+    workers = load_workers(uow.connection)
     unstaffed = _load_parents(uow.connection, [each for each in grids if not workers.get(each)])
     event = RollCallStarted(
         canvass_id=canvass_id,

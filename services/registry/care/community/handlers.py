@@ -60,10 +60,8 @@ def _validate_credit_code(typed: str) -> str:
 
 def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
     """Remove an entry from the directory. Raises: Forbidden, NotFound, TextTooShort, TextTooLong."""
-    entry, why = (
-        _load_own_listing(command.listing_id, uow),
-        fit_text(command.reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH),
-    )
+    entry = _load_own_listing(command.listing_id, uow)
+    why = fit_text(command.reason, "reason", MIN_ABOUT_LENGTH, MAX_ABOUT_LENGTH)
     uow.store(Listings).put(
         entry.listing_id, replace(entry, removed_because=why, checked_on=to_local_day(uow.now))
     )
@@ -71,7 +69,8 @@ def remove_listing(command: RemoveListing, uow: UnitOfWork) -> ListingReceipt:
 
 
 def _load_own_listing(listing_id: UUID, uow: UnitOfWork) -> StoredListing:
-    community, entry = require_own_community(uow.principal), uow.store(Listings).get(listing_id)
+    community = require_own_community(uow.principal)
+    entry = uow.store(Listings).get(listing_id)
     if entry is None or entry.community != community or entry.removed_because is not None:
         raise NotFound
     return entry

@@ -49,7 +49,8 @@ class OfficeStore(TableStore[str, StoredOffice], table=office_table, upsert=True
 
 def save_office(command: SaveOffice, uow: UnitOfWork) -> OfficeReceipt:
     """Replace the public details of an office. Raises: Forbidden, NotFound, Invalid, TextTooLong."""
-    community, today = require_own_community(uow.principal), to_local_day(uow.now)
+    community = require_own_community(uow.principal)
+    today = to_local_day(uow.now)
     grids = list_places_on(uow.connection, today, parent=community, tier=Tier.GRID, ended=False)
     if command.code not in {community, *(each.code for each in grids)}:
         raise NotFound

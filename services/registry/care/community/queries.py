@@ -24,7 +24,8 @@ from services.registry.care.community.offices import list_offices
 from services.registry.care.community.premises import find_premises_warnings
 from services.registry.places.organisation.repository import list_places_on
 
-_HALF_A_YEAR, _DAYS_AHEAD = timedelta(days=183), 14
+_HALF_A_YEAR = timedelta(days=183)
+_DAYS_AHEAD = 14
 
 
 def get_directory(database: Database, _query: GetDirectory) -> Directory:
@@ -46,10 +47,8 @@ def get_community(database: Database, principal: Principal, query: GetCommunityL
         raise Forbidden
     with database.reading() as connection:
         today = to_local_day(cell_now(connection))
-        rota, listed = (
-            _compute_staffing_figure(connection, query.code, today),
-            repository.list_listings(connection),
-        )
+        rota = _compute_staffing_figure(connection, query.code, today)
+        listed = repository.list_listings(connection)
         buildings = repository.list_buildings(connection, query.code, today=today)
         figures = repository.compute_figures(
             connection, principal.list_with_predecessors(query.code), since=today - _HALF_A_YEAR, today=today

@@ -79,7 +79,8 @@ def _find_left_secretaries(connection: sa.Connection) -> dict[str, UUID]:
     named = list_secretaries(connection)
     if not named:
         return {}
-    accounts, today = AccountStore.find(connection, set(named.values())), to_local_day(cell_now(connection))
+    accounts = AccountStore.find(connection, set(named.values()))
+    today = to_local_day(cell_now(connection))
     return {
         unit: key
         for unit, key in named.items()

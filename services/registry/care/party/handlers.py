@@ -54,7 +54,8 @@ def save_unit(command: asks.SavePartyUnit, uow: UnitOfWork) -> PartyReceipt:
 
     Raises: Forbidden, NotFound, Invalid, TextTooShort, TextTooLong.
     """
-    community, places = _require_secretary(uow), sorted(set(command.places))
+    community = _require_secretary(uow)
+    places = sorted(set(command.places))
     tiers = repository.find_tiers(uow.connection, community, [each for each in places if is_code(each)])
     kinds = set(tiers.values())
     if len(tiers) < len(places) or len(kinds) > 1 or not kinds <= {Tier.GRID, Tier.BUILDING}:
@@ -167,7 +168,8 @@ def _require_secretary(uow: UnitOfWork) -> str:
 
 def _load_offer(offer_id: UUID, state: OfferState, step: str, uow: UnitOfWork) -> Offer:
     """Load an offer to the caller's community and check that it is in `state`."""
-    community, offer = _require_secretary(uow), uow.store(Offers).get(offer_id)
+    community = _require_secretary(uow)
+    offer = uow.store(Offers).get(offer_id)
     if offer is None or offer.community != community or offer.ended_at is not None:
         raise NotFound
     if offer.state is not state:

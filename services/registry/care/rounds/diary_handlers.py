@@ -103,7 +103,8 @@ def correct_entry(command: CorrectEntry, uow: UnitOfWork) -> DiaryReceipt:
     Raises: UnknownEntry, EntryWithdrawn, UnknownCommitment, UnknownHousehold, NothingWritten, Invalid, a
     text's length.
     """
-    found, principal = uow.store(Entries).get(command.entry_id), uow.principal
+    found = uow.store(Entries).get(command.entry_id)
+    principal = uow.principal
     if found is None or principal.account is None:
         raise UnknownEntry
     if found.grid not in list_own_grids(uow.connection, principal) or not may_correct(principal, found):

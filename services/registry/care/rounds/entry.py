@@ -93,7 +93,8 @@ def correct(entry: Entry, command: CorrectEntry, *, by: UUID, now: datetime) -> 
     heard = command.heard
     household = entry.household if command.household is UNSET else command.household
     is_moved = household != entry.household
-    speaker, met = None if is_moved else entry.person_id, entry.met if household else None
+    speaker = None if is_moved else entry.person_id
+    met = entry.met if household else None
     promise, promise_by = _correct_promise(entry, command)
     corrected = msgspec.structs.replace(
         entry,

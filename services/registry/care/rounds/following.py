@@ -91,7 +91,8 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
 
 def follow_buildings(transfers: Sequence[BuildingTransfer], uow: UnitOfWork) -> None:
     """Hand the open commitments in these buildings to their new grids, and tell the workers."""
-    follower, by_building = _Follower(uow), [each.building for each in transfers]
+    follower = _Follower(uow)
+    by_building = [each.building for each in transfers]
     query = _LOCKED.where(_IS_OPEN, equals_any(place_above(_row.household, "building"), by_building))
     for commitment in uow.store(Commitments).lock_selected(query):
         home = find_home(uow.connection, commitment.household or commitment.grid)
@@ -136,7 +137,9 @@ class _Follower:
     """Applies one transaction's deaths and moves to commitments, and collects the news about them."""
 
     def __init__(self, uow: UnitOfWork) -> None:
-        self._uow, self._store, self._today = uow, uow.store(Commitments), to_local_day(uow.now)
+        self._uow = uow
+        self._store = uow.store(Commitments)
+        self._today = to_local_day(uow.now)
         self.news = Newsletter(uow)
 
     def follow_household(self, commitment: Commitment, changes: Sequence[PersonChange]) -> None:

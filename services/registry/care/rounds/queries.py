@@ -80,7 +80,8 @@ def get_round(database: Database, principal: Principal, _query: GetRound) -> Rou
     require_carer(principal)
     assert principal.account is not None, "only accounts look after households"
     with database.reading() as connection:
-        now, reader = cell_now(connection), load_reader(connection, principal)
+        now = cell_now(connection)
+        reader = load_reader(connection, principal)
         today = to_local_day(now)
         due = repository.list_due(connection, reader, until=today + _AHEAD, limit=MAX_DUE)
         ended = repository.list_lapsed(connection, reader, since=now - _ENDED_SHOWN_FOR, limit=MAX_DUE)

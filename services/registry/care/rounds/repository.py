@@ -230,7 +230,8 @@ def find_recent_deaths(
 
 def find_lapsed_errands(connection: Connection, found: Sequence[Commitment]) -> set[UUID]:
     """Return the ids of the errands whose authorisation was ended by death (Civil Code, article 173)."""
-    key, ids = commitments.c.commitment_id, [each.commitment_id for each in found if each.errand]
+    key = commitments.c.commitment_id
+    ids = [each.commitment_id for each in found if each.errand]
     return set(connection.scalars(sa.select(key).where(equals_any(key, ids), _EVERYBODY_HAS_DIED)))
 
 

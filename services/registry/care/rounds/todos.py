@@ -43,7 +43,8 @@ def _find_errands(connection: Connection, principal: Principal, now: datetime) -
 
     A clerk also gets all that are overdue, and all deliveries.
     """
-    row, reader = commitments.c, load_reader(connection, principal)
+    row = commitments.c
+    reader = load_reader(connection, principal)
     query = Commitments.select().where(
         row.ended_at.is_(None),
         row.kind == inline("errand"),
@@ -88,7 +89,8 @@ def _find_grids(connection: Connection, principal: Principal, now: datetime) -> 
     overdue = repository.count_overdue(connection, list(grids), before=today)
     unused = _list_unused_grids(connection, [each for each in grids if not workers.get(each)])
     for grid, community in grids.items():
-        is_vacant, place = not workers.get(grid), {"community": community, "grid": grid}
+        is_vacant = not workers.get(grid)
+        place = {"community": community, "grid": grid}
         kind = TodoKind.VACANT_GRID if is_vacant else TodoKind.UNATTENDED_GRID
         count, due_on = overdue.get(grid, (0, today))
         if count and (is_vacant or due_on < today - _GRACE):

@@ -31,8 +31,10 @@ from services.registry.care.rounds.lifecycle import Actor, GuardInput, Step, tra
 from services.wording import fit_text
 
 _HOUR, _DAY = timedelta(hours=1), timedelta(days=1)
-_PAIR, _MAX_ABSENCE = 2, timedelta(days=90)
-_WEEKDAYS, _HOURS = frozenset(range(1, 8)), range(6, 22)
+_PAIR = 2
+_MAX_ABSENCE = timedelta(days=90)
+_WEEKDAYS = frozenset(range(1, 8))
+_HOURS = range(6, 22)
 # Up to three days, today included.
 _SHORT_ABSENCE = timedelta(days=2)
 # Until 05:00 a sign belongs to the evening before; nobody has been seen to get up yet.
@@ -79,7 +81,8 @@ def record_sign_of_life(commitment: Commitment, *, by: Role, at: datetime) -> Co
 
     Raises: Forbidden, IllegalTransition.
     """
-    row, day = require_transition(commitment, Step.SEE_WELL, by), _find_day_of_sign(commitment, at)
+    row = require_transition(commitment, Step.SEE_WELL, by)
+    day = _find_day_of_sign(commitment, at)
     if _is_outdated(commitment, day):
         return commitment
     return replace(_schedule_next_sign(commitment, row.target, after=day), change=None, seen_on=day)
@@ -90,7 +93,8 @@ def record_visit(commitment: Commitment, entry_id: UUID, *, by: Role, at: dateti
 
     Raises: Forbidden, IllegalTransition.
     """
-    row, day = require_transition(commitment, Step.SEE_WELL, by), to_local_day(at - _NIGHT)
+    row = require_transition(commitment, Step.SEE_WELL, by)
+    day = to_local_day(at - _NIGHT)
     terms = get_terms(commitment)
     if _is_outdated(commitment, day) or at < get_day_start(to_local_day(commitment.made_at)):
         return commitment
@@ -162,7 +166,8 @@ def _find_day_of_sign(commitment: Commitment, at: datetime) -> date:
 
 def pause_for_absence(commitment: Commitment, *, until: date, by: Carer, at: datetime) -> Commitment:
     """外出: pause a watch while the person is away. Raises: Forbidden, IllegalTransition, Invalid."""
-    row, today = require_transition(commitment, Step.AWAY, by.role), to_local_day(at)
+    row = require_transition(commitment, Step.AWAY, by.role)
+    today = to_local_day(at)
     if not today <= until <= today + _MAX_ABSENCE:
         raise Invalid(f"choose a day within the next {_MAX_ABSENCE.days} days", field="until")
     if _is_outdated(commitment, today):
@@ -250,7 +255,8 @@ def restart(resumed: Commitment, *, ended_at: datetime, now: datetime) -> Commit
     A sign that is not due yet keeps its time. An alarm that was cut off less than a day ago starts again.
     Otherwise the next sign is due after today, or after a reported absence.
     """
-    terms, today = get_terms(resumed), to_local_day(now)
+    terms = get_terms(resumed)
+    today = to_local_day(now)
     was_cut_off = terms.expected_at <= ended_at and now - ended_at < timedelta(days=1)
     if was_cut_off or now < terms.expected_at:
         return replace(resumed, alarm_at=max(terms.expected_at, now), watch=replace(terms, ending=None))

@@ -23,7 +23,8 @@ def list_neighbours(connection: Connection, commitment: Commitment) -> tuple[UUI
 
     The others stay in the terms, so that a death or a move that is undone brings them back.
     """
-    terms, made_on = get_terms(commitment), to_local_day(commitment.made_at)
+    terms = get_terms(commitment)
+    made_on = to_local_day(commitment.made_at)
     homes = terms.agreed_homes
     has_moved = commitment.person_id in homes and homes[commitment.person_id] != commitment.household
 

@@ -64,10 +64,8 @@ _MAX_NAME_LENGTH, _MAX_TASK_LENGTH = 40, 100
 
 def create_team(command: FoundTeam, uow: UnitOfWork) -> TeamReceipt:
     """成立服务队: create a team. Raises: Forbidden, TextTooShort, TextTooLong."""
-    community, name = (
-        require_own_community(uow.principal),
-        fit_text(command.name, "name", MIN_ABOUT_LENGTH, _MAX_NAME_LENGTH),
-    )
+    community = require_own_community(uow.principal)
+    name = fit_text(command.name, "name", MIN_ABOUT_LENGTH, _MAX_NAME_LENGTH)
     uow.store(Teams).put(command.team_id, Team(team_id=command.team_id, community=community, name=name))
     return TeamReceipt(team_id=command.team_id)
 
@@ -89,7 +87,8 @@ def accept_member(command: AcceptMember, uow: UnitOfWork) -> TeamReceipt:
 
     Raises: Forbidden, ProofNeeded, NotFound, UnknownPerson.
     """
-    principal, team = uow.principal, uow.store(Teams).get(command.team_id)
+    principal = uow.principal
+    team = uow.store(Teams).get(command.team_id)
     if team is None:
         raise NotFound
     members = _load_team_members(team.team_id, team.community, uow)
@@ -164,7 +163,8 @@ def join_task(command: JoinTask, uow: UnitOfWork) -> CommitmentReceipt:
     home, by = (
         _require_own_home(uow) if command.person_id is None else load_home_for_carer(command.person_id, uow)
     )
-    volunteer, task = command.person_id or by.account_id, uow.store(Commitments).get(command.commitment_id)
+    volunteer = command.person_id or by.account_id
+    task = uow.store(Commitments).get(command.commitment_id)
     joined = {
         each.team_id for each in list_members(uow.connection, home.community) if each.person_id == volunteer
     }
@@ -181,7 +181,8 @@ def record_hours(command: RecordHours, uow: UnitOfWork) -> CommitmentReceipt:
     Raises: Forbidden, UnknownCommitment, IllegalTransition, Invalid.
     """
     task, by = load_commitment_for_carer(command.commitment_id, uow)
-    row, done_at = require_transition(task, Step.RECORD, by.role), task.ended_at or uow.now
+    row = require_transition(task, Step.RECORD, by.role)
+    done_at = task.ended_at or uow.now
     is_other_worker = by.role is not Role.CLERK and by.account_id != task.organiser
     # The grid's workers take over from an organiser who has left, or whose grid the task has left.
     if is_other_worker and is_in_charge(

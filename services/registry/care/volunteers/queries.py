@@ -41,15 +41,11 @@ _MAX_TASKS = 100
 def get_volunteering(database: Database, principal: Principal, _query: GetVolunteering) -> Volunteering:
     """Return the volunteer teams of the caller's community, and the tasks that the caller may see."""
     with database.reading() as connection:
-        home, today = (
-            residents.find_person_home(connection, principal.account),
-            to_local_day(cell_now(connection)),
-        )
+        home = residents.find_person_home(connection, principal.account)
+        today = to_local_day(cell_now(connection))
         community = principal.scope.get("community") if home is None else home.community
-        teams, members = (
-            repository.list_teams(connection, community),
-            repository.list_members(connection, community),
-        )
+        teams = repository.list_teams(connection, community)
+        members = repository.list_members(connection, community)
         grids = list_own_grids(connection, principal)
         joined = [each.team_id for each in members if each.person_id == principal.account]
         found = Commitments.fetch(connection, _select_tasks(principal.account, grids, joined))
@@ -137,8 +133,10 @@ def _build_task_view(
     `people` is given only if the caller looks after the household. `accepted` holds the team's accepted
     members.
     """
-    own, joined = task.person_id == principal.account, principal.account in task.helpers
-    reads_all, goes_there = own or people is not None, joined and principal.account in accepted
+    own = task.person_id == principal.account
+    joined = principal.account in task.helpers
+    reads_all = own or people is not None
+    goes_there = joined and principal.account in accepted
     volunteers = tuple(each for each in people or () if each.person_id in task.helpers)
     return HelpView(
         commitment_id=task.commitment_id,
@@ -174,10 +172,8 @@ def get_certificate(database: Database, principal: Principal, query: GetCertific
                 fields=["name"],
                 reason="志愿服务记录证明 certificate",
             )
-        lines, today = (
-            repository.list_services(connection, person.person_id),
-            to_local_day(cell_now(connection)),
-        )
+        lines = repository.list_services(connection, person.person_id)
+        today = to_local_day(cell_now(connection))
     number = sha256(msgspec.json.encode((person_id, lines))).hexdigest()[:12].upper()
     return Certificate(number=number, name=person.name, issued_on=today, lines=lines)
 

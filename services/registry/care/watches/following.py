@@ -27,7 +27,8 @@ from services.registry.care.rounds.watch_participants import list_neighbours
 from services.registry.hooks import BuildingTransfer, PersonChange
 from services.registry.sql import place_above
 
-_row, _other = commitments.c, commitments.alias("other").c
+_row = commitments.c
+_other = commitments.alias("other").c
 _WATCHES = (
     Commitments.select().where(_row.kind == inline("watch")).order_by(_row.commitment_id).with_for_update()
 )
@@ -43,7 +44,8 @@ _HAS_DIED = sa.text("SELECT died_on IS NOT NULL FROM person WHERE person_id = :p
 
 def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
     """Move, end or resume the watches over these people, and review those in which they are neighbours."""
-    store, news = uow.store(Commitments), Newsletter(uow)
+    store = uow.store(Commitments)
+    news = Newsletter(uow)
     by_person = {each.person_id: each for each in changes}
     is_theirs = equals_any(_row.person_id, by_person)
     they_help = _row.helpers.has_any(sa.cast([str(each) for each in by_person], ARRAY(sa.Text)))
@@ -61,7 +63,8 @@ def follow_persons(changes: Sequence[PersonChange], uow: UnitOfWork) -> None:
 
 def follow_buildings(transfers: Sequence[BuildingTransfer], uow: UnitOfWork) -> None:
     """Hand the watches in these buildings to their new grids, with any alarm that is running."""
-    news, buildings = Newsletter(uow), [each.building for each in transfers]
+    news = Newsletter(uow)
+    buildings = [each.building for each in transfers]
     query = _RUNNING.where(equals_any(place_above(_row.household, "building"), buildings))
     for running in uow.store(Commitments).lock_selected(query):
         save(follow_person(running, news, uow), uow)
@@ -132,7 +135,8 @@ def _review_neighbours(
 
 def _resume(ended: Commitment, changes: Sequence[PersonChange], news: Newsletter, uow: UnitOfWork) -> None:
     """Start a watch again, if a death or a departure ended it and the person is back."""
-    ending, home = watch.get_terms(ended).ending, residents.find_person_home(uow.connection, ended.person_id)
+    ending = watch.get_terms(ended).ending
+    home = residents.find_person_home(uow.connection, ended.person_id)
     if home is None or ended.ended_at is None or ending not in {WatchEnding.DIED, WatchEnding.MOVED}:
         return
     if not is_back(changes, has_died=ending is WatchEnding.DIED, away_for=uow.now - ended.ended_at):

@@ -95,7 +95,8 @@ def leave(command: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
     commitment, by = _load_watch(command.commitment_id, uow)
     if not uow.principal.is_proven:
         raise ProofNeeded
-    left, role = watch.leave(commitment, by=by, now=uow.now), watch.find_role(commitment, by.account_id)
+    left = watch.leave(commitment, by=by, now=uow.now)
+    role = watch.find_role(commitment, by.account_id)
     if role is WatchRole.PERSON:
         report_end(left, uow)
     elif role is WatchRole.NEIGHBOUR:
@@ -105,7 +106,8 @@ def leave(command: LeaveWatch, uow: UnitOfWork) -> CommitmentReceipt:
 
 def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer]:
     """Load a watch if the caller takes part in it or looks after the household. Raises: UnknownCommitment."""
-    commitment, account = uow.store(Commitments).get(commitment_id), uow.principal.account
+    commitment = uow.store(Commitments).get(commitment_id)
+    account = uow.principal.account
     if commitment is None or commitment.kind is not Kind.WATCH or account is None:
         raise UnknownCommitment
     if takes_part(uow.connection, commitment, account):
@@ -119,10 +121,8 @@ def _load_watch(commitment_id: UUID, uow: UnitOfWork) -> tuple[Commitment, Carer
 def raise_alarms(database: Database) -> None:
     """Escalate every watch whose alarm time has passed."""
     with database.writing(Context.for_system()) as uow:
-        due, news = (
-            _RUNNING.where(_alarm_at <= uow.now).order_by(_alarm_at).limit(_BATCH_SIZE),
-            Newsletter(uow),
-        )
+        due = _RUNNING.where(_alarm_at <= uow.now).order_by(_alarm_at).limit(_BATCH_SIZE)
+        news = Newsletter(uow)
         for found in uow.store(Commitments).lock_selected(due):
             # The register may have changed a moment ago, and no alarm may go to a former grid.
             commitment = follow_person(found, news, uow)

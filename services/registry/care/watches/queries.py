@@ -45,11 +45,13 @@ def list_watches(database: Database, principal: Principal, query: ListWatches) -
     handles = principal.has(Role.DISPATCHER) or principal.department_at(None) == COMMUNITY_WORK
     handles |= query.has_order and principal.has(Role.DEPARTMENT)
     with database.reading() as connection:
-        grids, any_case = list(list_own_grids(connection, principal)), handles and query.case_id is not None
+        grids = list(list_own_grids(connection, principal))
+        any_case = handles and query.case_id is not None
         own_grids = set(grids)
         if query.case_id is not None and principal.working_community is not None:
             grids += list_grids(connection, principal.working_community)
-        now, account = cell_now(connection), principal.account
+        now = cell_now(connection)
+        account = principal.account
         concerns_caller = _concerns_caller(principal, grids)
         found = []
         for each in Commitments.fetch(connection, _select_running(concerns_caller, any_case=any_case)):
@@ -121,7 +123,8 @@ def _select_ended(wanted: Condition, *, household: str | None, now: datetime) ->
 
     A watch is left out if the same person has a running watch.
     """
-    watch, running = commitments.c, commitments.alias("running").c
+    watch = commitments.c
+    running = commitments.alias("running").c
     query = Commitments.select().where(
         watch.kind == inline("watch"),
         watch.ended_at > now - _ENDED_SHOWN_FOR,
@@ -201,7 +204,9 @@ def _build_watch_view(
 
 
 def _build_renewal(commitment: Commitment) -> WatchRenewal | None:
-    terms, person_id, household = get_terms(commitment), commitment.person_id, commitment.household
+    terms = get_terms(commitment)
+    person_id = commitment.person_id
+    household = commitment.household
     if person_id is None or household is None:
         return None
     return WatchRenewal(person_id=person_id, household=household, weekdays=terms.weekdays, hour=terms.hour)

@@ -70,5 +70,6 @@ def list_allowances(connection: Connection, day: date) -> dict[str, Allowance]:
 
 
 def _reset_if_new_month(stored: Allowance | None, community: str, day: date) -> Allowance:
-    found, month = stored or Allowance(community=community), day.replace(day=1)
+    found = stored or Allowance(community=community)
+    month = day.replace(day=1)
     return found if found.month == month else replace(found, month=month, used=0)

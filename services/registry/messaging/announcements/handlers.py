@@ -71,7 +71,8 @@ def announce(command: Announce, uow: UnitOfWork) -> AnnouncementReceipt:
 
     Raises: Forbidden, UnknownPlace, TextTooShort, TextTooLong.
     """
-    community, today = get_sending_community(uow.principal), to_local_day(uow.now)
+    community = get_sending_community(uow.principal)
+    today = to_local_day(uow.now)
     places = repository.load_place_names(uow.connection, command.places, on=today)
     check_may_announce(uow.connection, community, command)
     persons = repository.list_residents(uow.connection, command.places, on=today)
@@ -122,7 +123,8 @@ def set_allowance(command: SetTextAllowance, uow: UnitOfWork) -> TextAllowance:
     """Set a community's monthly allowance of text messages. Raises: Forbidden, NotFound."""
     if not uow.principal.has(Role.DISPATCHER):
         raise Forbidden
-    store, today = uow.store(Allowances), to_local_day(uow.now)
+    store = uow.store(Allowances)
+    today = to_local_day(uow.now)
     if command.community not in list_allowances(uow.connection, today):
         raise NotFound
     changed = replace(store.load_current(command.community, on=today), monthly_texts=command.monthly_texts)

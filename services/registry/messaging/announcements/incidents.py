@@ -34,12 +34,14 @@ def announce_incident(event: IncidentTold, uow: UnitOfWork) -> None:
     if event.absorbed:
         _end_earlier(event, uow)
         return
-    store, announcement_id = uow.store(AnnouncementStore), _derive_announcement_id(event, event.position)
+    store = uow.store(AnnouncementStore)
+    announcement_id = _derive_announcement_id(event, event.position)
     residents = repository.list_residents(uow.connection, event.places, on=to_local_day(event.at))
     if (made := store.get(announcement_id)) is None:
         if not event.partial:
             _end_earlier(event, uow)
-        made, persons = _build_announcement(event, uow), list(dict.fromkeys((*residents, *event.reporters)))
+        made = _build_announcement(event, uow)
+        persons = list(dict.fromkeys((*residents, *event.reporters)))
     else:
         told = {*residents, *repository.list_recipient_ids(uow.connection, announcement_id)}
         persons = [each for each in event.reporters if each not in told]
@@ -71,7 +73,8 @@ def _end_earlier(event: IncidentTold, uow: UnitOfWork) -> None:
 
     This cancels their queued messages, so that nobody gets an outdated estimate the next morning.
     """
-    store, ids = uow.store(AnnouncementStore), _list_earlier_ids(event)
+    store = uow.store(AnnouncementStore)
+    ids = _list_earlier_ids(event)
     store.prefetch(ids)
     for earlier in filter(None, map(store.get, ids)):
         if earlier.ended_at is None:

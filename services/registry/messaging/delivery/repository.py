@@ -300,7 +300,8 @@ def claim(
 
 def _decrypt_claimed(row: dict[str, Any]) -> ClaimedDelivery:
     text = get_person_settings().vault.open(bytes(row.pop("sealed")), _make_column_ref(row["delivery_id"]))
-    state, notice = State(row.pop("state")), msgspec.convert(row.pop("notice"), Notice | None)
+    state = State(row.pop("state"))
+    notice = msgspec.convert(row.pop("notice"), Notice | None)
     content = _CONTENT.decode(text)
     return ClaimedDelivery(
         state=state, content=content, notice=notice, recipient_index=_index_recipient(content), **row

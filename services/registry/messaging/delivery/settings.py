@@ -208,7 +208,8 @@ def _read_sms_settings(environ: Mapping[str, str]) -> SmsSettings | None:
 
 
 def _read_tencent_app(environ: Mapping[str, str], settings: SmsSettings) -> TencentApp | None:
-    provider, app_id = environ.get(_PROVIDER, "").strip() or "alibaba", environ.get(_APP_ID, "").strip()
+    provider = environ.get(_PROVIDER, "").strip() or "alibaba"
+    app_id = environ.get(_APP_ID, "").strip()
     if provider == "alibaba" and not app_id:
         return None
     if provider != "tencent":

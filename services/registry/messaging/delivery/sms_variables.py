@@ -35,7 +35,8 @@ _RULES = {
 
 def fit_to_variable(text: str, *, is_warning: bool = False) -> str:
     """Clean and shorten a text, so that it is a valid value of a variable."""
-    line, max_length = " ".join(remove_forbidden(text).split()), MAX_LENGTHS[Channel.SMS]
+    line = " ".join(remove_forbidden(text).split())
+    max_length = MAX_LENGTHS[Channel.SMS]
     if is_warning and len(line) > max_length:
         return "".join(lay_out(line, fields=1, max_length=max_length))
     return fit_to_channel(line, Channel.SMS)

@@ -170,7 +170,8 @@ class TencentCloud:
 
     def _call(self, action: str, request: dict[str, Any]) -> dict[str, Any] | Outcome:
         """Return the provider's response, or a failure outcome if it has refused or not answered."""
-        body, now = json.dumps(request).encode(), datetime.now(UTC)
+        body = json.dumps(request).encode()
+        now = datetime.now(UTC)
         headers = {
             "Authorization": build_authorization(self._settings, body, now=now),
             "Content-Type": _JSON,

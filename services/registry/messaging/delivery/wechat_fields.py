@@ -18,10 +18,8 @@ _FRAME = ("first", "remark")
 _TEXTS = ("thing", "keyword", *_FRAME)
 # We know when something has happened, not when it is due or planned.
 _LATER = re.compile("截止|期限|时限|预计|预约|计划|到期|开始|结束")
-_ASKS_FOR_STATE, _ASKS_FOR_SENDER = (
-    re.compile("状态|进度|进展|结果"),
-    re.compile("单位|部门|机构|(处理|办理|负责|发布)[人方]"),
-)
+_ASKS_FOR_STATE = re.compile("状态|进度|进展|结果")
+_ASKS_FOR_SENDER = re.compile("单位|部门|机构|(处理|办理|负责|发布)[人方]")
 _ASKS_FOR_NUMBER = re.compile("编号|单号")
 # At most five characters, by the name of notify's text.
 _STATES = {
@@ -80,7 +78,8 @@ def fill_text_fields(
         and not fixed.get(each.name)
         and not _choose_value_by_label(each.label, message)
     ]
-    texts, rest = [message.subject] if message.subject else [], _describe_news(message)
+    texts = [message.subject] if message.subject else []
+    rest = _describe_news(message)
     if message.warning:
         # WeChat may hide the opening and closing lines of an old template, so they are filled last.
         free.sort(key=lambda each: each.kind in _FRAME)

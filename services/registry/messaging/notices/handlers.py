@@ -47,7 +47,8 @@ def send_by_fallback(failed: Sequence[Notice], uow: UnitOfWork, *, unreached: Se
 def _queue_deliveries(notices: Sequence[Notice], uow: UnitOfWork) -> None:
     """Compose the messages for these notices and queue them; count the recipients who are unreachable."""
     contacts = load_contacts(uow.connection, {each.person_id for each in notices})
-    config, deliveries = load_channel_config(uow), uow.store(Deliveries)
+    config = load_channel_config(uow)
+    deliveries = uow.store(Deliveries)
     for notice in _add_announcement_texts(_filter_for_unconfirmed_phones(notices, uow), uow):
         messages = compose_all(notice, contacts.get(notice.person_id, {}), config)
         if not messages:

@@ -76,7 +76,8 @@ def apply_notice(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Ye
     """
     years = []
     for number in sorted({notice.year, *(day.year for day in notice.days)}):
-        before, is_own = known(number), number == notice.year
+        before = known(number)
+        is_own = number == notice.year
         days = {
             day: works
             for day, works in _list_exceptional_days(before).items()
@@ -129,9 +130,11 @@ def _extract_text(content: bytes) -> str:
 
 
 def _parse_table(content: bytes) -> HolidayNotice:
-    lines, days = _read_lines(content), {}
+    lines = _read_lines(content)
+    days = {}
     for line in lines:
-        day, works = _parse_date(line), _WORKS.get(compact(line.text("works") or "").lower())
+        day = _parse_date(line)
+        works = _WORKS.get(compact(line.text("works") or "").lower())
         if works is None:
             raise UnreadableCellError(line.number, "works", "not_yes_or_no")
         days[day] = works
@@ -148,7 +151,8 @@ def _read_lines(content: bytes) -> list[Line]:
 
 
 def _parse_date(line: Line) -> date:
-    text, code = line.text("date"), "not_a_date"
+    text = line.text("date")
+    code = "not_a_date"
     try:
         day = parse_day(text or "")
     except Unreadable as error:

@@ -63,7 +63,8 @@ def add(command: asks.AddDepartment, uow: UnitOfWork) -> DepartmentView:
     Raises: Forbidden, Invalid, InvalidReference.
     """
     _authorize(uow)
-    name, known = command.name_zh.strip(), uow.store(DepartmentStore).load_all()
+    name = command.name_zh.strip()
+    known = uow.store(DepartmentStore).load_all()
     names = {"name_zh": name, "name_en": (command.name_en or "").strip() or name}
     for field, text in names.items():
         if not is_printable_line(text, MAX_NAME_LENGTH):
@@ -106,7 +107,8 @@ def set_remit(command: asks.SetDepartmentRemit, uow: UnitOfWork) -> DepartmentVi
     Raises: Forbidden, UnknownDepartment, InvalidReference.
     """
     _authorize(uow)
-    new, today = replace(_load(command.code, uow), remit=command.remit), to_local_day(uow.now)
+    new = replace(_load(command.code, uow), remit=command.remit)
+    today = to_local_day(uow.now)
     if new.removed or new.code == _SANDBOX:
         raise UnknownDepartment(department=new.code)
     if new.remit is not None:
@@ -127,7 +129,8 @@ def move_categories(command: asks.MoveCategories, uow: UnitOfWork) -> ReferenceC
     _load(command.code, uow)
     if _load(command.department, uow).removed or command.department in {command.code, _SANDBOX}:
         raise UnknownDepartment(department=command.department)
-    versions, present = uow.store(Versions), uow.store(CategoryStore).load_all()
+    versions = uow.store(Versions)
+    present = uow.store(CategoryStore).load_all()
     changes: list[ReferenceChange] = []
     for day in _list_change_days(versions.load_all(), to_local_day(uow.now)):
         named = [
@@ -145,7 +148,8 @@ def check_removable(code: str, uow: UnitOfWork, *, open_orders: int) -> None:
 
     Raises: UnknownDepartment, InvalidReference.
     """
-    known, present = _load(code, uow), uow.store(CategoryStore).load_all()
+    known = _load(code, uow)
+    present = uow.store(CategoryStore).load_all()
     if code in NEEDED:
         raise InvalidReference.from_error(ReferenceDataError(known.name_zh, "department_needed"))
     if named := _group_categories(present, uow.store(Versions).load_all(), to_local_day(uow.now)).get(code):
@@ -188,10 +192,8 @@ def list_uses(database: Database, principal: Principal, _query: ListDepartmentUs
     if not principal.has(Role.OPERATOR):
         raise Forbidden
     with database.snapshot() as connection:
-        departments, present = (
-            list_all_departments(connection),
-            {each.code: each for each in list_all_categories(connection)},
-        )
+        departments = list_all_departments(connection)
+        present = {each.code: each for each in list_all_categories(connection)}
         named = _group_categories(present, list_versions(connection), to_local_day(cell_now(connection)))
     return DepartmentUses(
         items=tuple(

@@ -30,7 +30,8 @@ _SIZE = struct.Struct(">II")
 
 def build_district_place(command: NameDistrict) -> Place:
     """Build the district's place, which is the root of the tree of places. Raises: Invalid."""
-    code, name_zh = _normalise_digits(command.code), command.name_zh.strip()
+    code = _normalise_digits(command.code)
+    name_zh = command.name_zh.strip()
     name_en = command.name_en.strip() or name_zh
     if not _CODE.fullmatch(code):
         raise Invalid("a district's code has six digits, such as 110101", field="code")

@@ -31,7 +31,8 @@ def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
     Raises: Forbidden, Invalid, InvalidReference.
     """
     _authorize(uow)
-    named, profile = district.build_district_place(command), uow.store(Profiles).load()
+    named = district.build_district_place(command)
+    profile = uow.store(Profiles).load()
     if command.phones is not None:
         profile = msgspec.structs.replace(profile, phones=district.validate_phones(command.phones))
     if command.imprint is not None:

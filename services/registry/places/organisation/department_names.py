@@ -45,7 +45,8 @@ def find_department(text: str, departments: Collection[Department]) -> Departmen
     names = {compact(each.name_zh).removeprefix("区"): each for each in departments}
     names |= {key: each for each in departments for key in (compact(each.name_zh), each.code)}
     tried = (plain, plain.upper(), short, _SHORT_NAMES.get(short, short))
-    number, key = normalise_own_number(text), make_name_key(text)
+    number = normalise_own_number(text)
+    key = make_name_key(text)
     if numbered := [each for each in departments if each.number == number]:
         return numbered[0]
     if named := [names[each] for each in tried if each in names]:

@@ -64,7 +64,8 @@ def make_grid_key(name: str, community: str = "") -> str:
 
     The key is `1` for `第一网格`, `一网格`, `01`, `1号网格`, `网格1` and `东风社区第1网格`.
     """
-    text, own = fold_text(compact(name)), make_community_key(community)
+    text = fold_text(compact(name))
+    own = make_community_key(community)
     # 三 is a community's key too, and 三网格 is its third grid.
     if own and _parse_number(text) is None:
         spellings = f"{re.escape(own)}|{re.escape(make_short_community_key(community))}"
@@ -222,7 +223,8 @@ class PlaceNames:
             return [each for each in found if compact(each.name_zh) == compact(typed)] or list(found)
         text = compact(typed)[:_MAX_LENGTH]
         for end in range(len(text) - 1, 0, -1):
-            above, key = self.find_communities(text[:end]), make_grid_key(text[end:].lstrip(_SIGNS))
+            above = self.find_communities(text[:end])
+            key = make_grid_key(text[end:].lstrip(_SIGNS))
             if found := [grid for each in above for grid in self._grids.get((each.code, key), [])]:
                 return found
         return []

@@ -99,7 +99,8 @@ def get_place_history(database: Database, query: GetPlaceHistory) -> PlaceHistor
             known = repository.PlaceStore.find(connection, [code]).get(code)
             return known and known.value
 
-        periods, day = History(list_versions(connection), present).list_periods(query.code), query.on
+        periods = History(list_versions(connection), present).list_periods(query.code)
+        day = query.on
     if not periods:
         raise NotFound
     return PlaceHistory(

@@ -73,7 +73,8 @@ def follow_streets(
     remaining = [each for each in places if each.tier is Tier.STREET and each.valid_to is None]
     found = dict(departments)
     for street in streets:
-        offices, old = list_offices(street.code, found.values()), before.get(street.code)
+        offices = list_offices(street.code, found.values())
+        old = before.get(street.code)
         if street.valid_to is not None:
             updated = [_take_street(each, street.code) for each in offices]
         elif offices:

@@ -60,7 +60,8 @@ def check_distances(found: OutlinesRead, known: tuple[Position, ...]) -> None:
 def load_outlines(command: LoadOutlines, uow: UnitOfWork, *, version: int) -> tuple[ReferenceChange, ...]:
     """Store the outlines in a file; return those that change. Raises: Forbidden, ReferenceDataError."""
     authorize(uow.principal)
-    places, known = load_outlinable_places(uow.connection), list_known_positions(uow.connection)
+    places = load_outlinable_places(uow.connection)
+    known = list_known_positions(uow.connection)
     found = read_file(command, places, known)
     if not found.outlines:
         raise ReferenceDataError("the file", "meridian_missing")

@@ -52,7 +52,8 @@ def check_outlines(database: Database, principal: Principal, query: CheckOutline
     """Return what a file of outlines holds, without saving it. Raises: Forbidden, ReferenceDataError."""
     authorize(principal)
     with database.reading() as connection:
-        places, known = load_outlinable_places(connection), list_known_positions(connection)
+        places = load_outlinable_places(connection)
+        known = list_known_positions(connection)
         drawn: set[str | None] = {each.code for each in list_current_outlines(connection)}
     found = read_file(query, places, known)
     drawn |= {each.code for each in found.outlines}

@@ -28,7 +28,8 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
     for code in sorted(
         stored.keys() - own.keys(), key=lambda each: places[each].valid_to or today, reverse=True
     ):
-        heir, point = places[code], _find_inner_point(stored[code])
+        heir = places[code]
+        point = _find_inner_point(stored[code])
         while heir.code not in current and heir.successor:
             heir = places[heir.successor]
         same_tier = (each for key, drawn in parts.items() if current[key].tier is heir.tier for each in drawn)

@@ -30,7 +30,8 @@ class Tree:
     """
 
     def __init__(self, places: Mapping[str, Place], on: date) -> None:
-        self._places, self._on = dict(places), on
+        self._places = dict(places)
+        self._on = on
         self._numbers: dict[str, count[int]] = {}
         self._named: dict[_Key, list[Place]] = {}
         self.streets: dict[str, Place] = {}
@@ -68,11 +69,14 @@ class Tree:
     def add(self, tier: Tier, parent: Place, typed: str) -> Place:
         """Add a street, a community or a grid to `parent`, and return it."""
         if tier is Tier.STREET:
-            prefix, name = "s", normalise_street_name(typed)
+            prefix = "s"
+            name = normalise_street_name(typed)
         elif tier is Tier.COMMUNITY:
-            prefix, name = "c", normalise_community_name(typed)
+            prefix = "c"
+            name = normalise_community_name(typed)
         else:
-            prefix, name = f"{parent.code}-g", normalise_grid_name(typed, parent.name_zh)
+            prefix = f"{parent.code}-g"
+            name = normalise_grid_name(typed, parent.name_zh)
         place = Place(
             code=self._find_free_code(prefix),
             tier=tier,

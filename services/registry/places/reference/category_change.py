@@ -101,7 +101,8 @@ def _propose(new: Category, stated: Mapping[str, Any]) -> Traits:
 
 def _infer_unstated(new: Category, known: Mapping[str, Category]) -> Traits:
     """Return the traits that a new category's kind, urgency, name and standard group imply."""
-    standard, parent = load_standard_categories(), new.parent or ""
+    standard = load_standard_categories()
+    parent = new.parent or ""
     is_standard = parent in standard and parent in known and is_same_matter(standard[parent], known[parent])
     of_group = _GROUPS_ABOUT_PEOPLE.get(parent) if is_standard else None
     like = of_group or Traits()

@@ -108,7 +108,9 @@ def parse_entries(table: Table) -> Iterator[Entry]:
     street_codes, community_codes, grid_codes = _find_number_columns(table)
     is_official = community_codes is not None and bool(_DIVISION_HEADING.search(community_codes.heading))
     needs_grid = not any(each.name == "grid" for each in table.columns)
-    street, community, district = "" if street_positions else None, None, None
+    street = "" if street_positions else None
+    community = None
+    district = None
     for line in lines:
         own_street, own_community = _read_name(line, "street"), _read_name(line, "community")
         if line.text("district") not in (None, *_AS_ABOVE):
@@ -120,7 +122,8 @@ def parse_entries(table: Table) -> Iterator[Entry]:
         if own_street not in (*_AS_ABOVE, street) and (
             own_street or says_none or (repeats_streets and own_community)
         ):
-            street, community = own_street or "", None
+            street = own_street or ""
+            community = None
         grids = _read_grids(line)
         if own_community is not None and own_community not in _AS_ABOVE:
             community = own_community

@@ -48,7 +48,9 @@ class Draft:
 
     def __init__(self, uow: UnitOfWork, on: date, progress: Progress = iter_without_progress) -> None:
         self._progress = progress
-        self._uow, self._on, self._today = uow, on, to_local_day(uow.now)
+        self._uow = uow
+        self._on = on
+        self._today = to_local_day(uow.now)
         self._present = load_current_definitions(uow)
         self._hours = uow.store(WorkingHoursStore).load_all()
         self._versions = {each.key: each for each in uow.store(Versions).load_all()}
@@ -183,7 +185,8 @@ class Draft:
 
     def _check_purposes(self, stored: Iterable[Version]) -> None:
         """Check the purposes on each day on which a category changes. Raises: ReferenceDataError."""
-        present, old = self._present.categories, list(self._versions.values())
+        present = self._present.categories
+        old = list(self._versions.values())
         new = list((self._versions | {each.key: each for each in stored}).values())
         planned = [each for each in new if isinstance(each.definition, Category)]
         categories: list[Any] = [*present.values(), *(each.definition for each in planned)]
@@ -308,7 +311,8 @@ class Draft:
 
     def _rebase_later_versions(self, new: Version) -> Iterator[Version]:
         """Yield the versions scheduled for later days, rebased so that they do not undo this change."""
-        old, latest = self._find_previous_definition(new), new.definition
+        old = self._find_previous_definition(new)
+        latest = new.definition
         for each in self._list_versions(new.kind, new.code):
             if each.since > new.since:
                 definition: Any = changing.rebase(each.definition, old, latest, on=each.since)

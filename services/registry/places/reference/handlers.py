@@ -146,19 +146,19 @@ def _list_empty_grids(place: Place, places: Mapping[str, Place]) -> list[Place]:
 def define_category(command: asks.DefineCategory, uow: UnitOfWork) -> ReferenceChange:
     """Add, change or close a category. Raises: Forbidden, Invalid, InvalidReference."""
     draft = _start_draft(uow, command.on)
-    code, known = command.code, draft.list_definitions(Category)
+    code = command.code
+    known = draft.list_definitions(Category)
     with _convert_errors():
         if code is None:
-            parent, name = command.parent or "", command.name_zh or ""
+            parent = command.parent or ""
+            name = command.name_zh or ""
             if any(
                 (each.parent or "", each.name_zh, each.valid_to) == (parent, name, None)
                 for each in known.values()
             ):
                 raise ReferenceDataError(name, "name_taken")
-            code, command = (
-                find_free_category_code(known, parent=parent, name=name),
-                replace(command, parent=parent),
-            )
+            code = find_free_category_code(known, parent=parent, name=name)
+            command = replace(command, parent=parent)
         after = change.apply_to_category(
             draft.find_previous(ReferenceKind.CATEGORY, code), command, code, known
         )

@@ -141,7 +141,8 @@ class _Builder:
             ):
                 return each
             if is_direct or each.parent in self._streets or not entry.street:
-                street, other = entry.street or self._district.name_zh, self._tree.get_parent(each).name_zh
+                street = entry.street or self._district.name_zh
+                other = self._tree.get_parent(each).name_zh
                 raise ReferenceDataError(
                     f"row {entry.row}", "moved_or_namesake", name=name, street=street, other=other
                 )

@@ -22,7 +22,8 @@ def load(table: Table, command: LoadReference, draft: Draft, uow: UnitOfWork) ->
     on = to_local_day(uow.now)
     if command.on not in (None, on):
         raise Invalid("units hold from today on", field="on")
-    places, departments = draft.list_definitions(Place).values(), draft.list_definitions(Department)
+    places = draft.list_definitions(Place).values()
+    departments = draft.list_definitions(Department)
     categories = [
         each
         for each in draft.list_definitions(Category).values()

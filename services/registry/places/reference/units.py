@@ -157,7 +157,8 @@ def plan_units(table: Table, known: Known, chosen: Mapping[str, int | None]) -> 
     matches = _match(units, known, chosen)
     matched = {each.code for each in matches.values()} - chosen.keys()
     unmatched = [each for each in known.departments.values() if _is_bureau(each) and each.code not in matched]
-    departments, planned = dict(known.departments), []
+    departments = dict(known.departments)
+    planned = []
     namesakes = Counter(compact(each.name) for each in units)
     for at, unit in enumerate(units):
         old = matches.get(at)
@@ -194,7 +195,9 @@ def _split_off_communities(units: list[_Unit], known: Known) -> tuple[list[_Unit
     A community's work goes to its own staff, so a department of its name would get none. The form of the name
     decides, because the communities may be imported later.
     """
-    names, others, rows = PlaceNames(known.places), [], []
+    names = PlaceNames(known.places)
+    others = []
+    rows = []
     active = {compact(each.name_zh): each.name_zh for each in known.departments.values() if not each.removed}
     for unit in units:
         written = _BRACKET.sub("", unit.name)
@@ -216,7 +219,8 @@ class _UnknownSupervisorError(Exception):
 def _group_lines(table: Table) -> tuple[list[_Unit], list[UnitRow]]:
     """Return the units of a table, and the rows that are left out."""
     units: dict[object, _Unit] = {}
-    skipped, nameless = [], list(table.passed_over)
+    skipped = []
+    nameless = list(table.passed_over)
     # A row without a number belongs to the numbered unit of its name, so those come first.
     for line in sorted(table.lines, key=lambda each: each.text("number") is None):
         if (unit := _read_line(line)) is None:

@@ -72,7 +72,8 @@ def _select_electorate(
     connection: Connection, community: str, *, day: date, added: Collection[UUID], excluded: Collection[UUID]
 ) -> Electorate:
     """Load a community's adults and the `added` persons. All of them may vote, except the `excluded`."""
-    vault, found = get_person_settings().vault, Electorate({}, {})
+    vault = get_person_settings().vault
+    found = Electorate({}, {})
     rows = connection.execute(_ADULTS, {"community": community, "day": day, "added": list(added)})
     for person_id, sealed, birthday, household, *address in rows:
         name = decrypt_column(sealed, person_id, "name", vault)

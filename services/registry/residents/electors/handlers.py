@@ -44,7 +44,8 @@ def add_elector(message: AddElector, uow: UnitOfWork) -> RulingReceipt:
     Raises: NotFound, Forbidden, Invalid, InvalidPerson, Conflict, TextTooShort, TextTooLong.
     """
     committee, by = _authorize_and_lock(message, uow)
-    grounds, day = _build_grounds(message), _get_roll_day(committee, uow)
+    grounds = _build_grounds(message)
+    day = _get_roll_day(committee, uow)
     stated = _build_person(message, uow)
     check_addition(grounds, birthday=stated.birthday, roll_day=day)
     person_id = _find_on_register(stated, uow) or _register(stated, uow)
@@ -62,7 +63,8 @@ def strike_elector(message: StrikeElector, uow: UnitOfWork) -> RulingReceipt:
     Raises: NotFound, Forbidden, Invalid, Conflict, TextTooShort, TextTooLong.
     """
     committee, by = _authorize_and_lock(message, uow)
-    grounds, day = _build_grounds(message), _get_roll_day(committee, uow)
+    grounds = _build_grounds(message)
+    day = _get_roll_day(committee, uow)
     _check_no_ruling(message.person_id, committee, uow)
     electorate = load_election_electorate(uow.connection, committee.election_id, committee.community, day=day)
     if message.person_id not in electorate.adults:
@@ -119,7 +121,8 @@ def _get_roll_day(committee: Committee, uow: UnitOfWork) -> date:
 
 def _build_person(message: AddElector, uow: UnitOfWork) -> Person:
     """Build the person from the details that the committee has entered. Raises: InvalidPerson, Invalid."""
-    number, demo = normalise_number(message.id_number), get_person_settings().demo
+    number = normalise_number(message.id_number)
+    demo = get_person_settings().demo
     if fault := numbers.find_fault(number, demo=demo, today=get_today(uow)):
         raise InvalidPerson({"id_number": fault})
     person = Person(

@@ -52,5 +52,6 @@ def _distinguish(namesakes: list[NamedAdult]) -> dict[UUID, str]:
 
 
 def _list_distinguishing_details(adult: NamedAdult) -> tuple[str, ...]:
-    building, born = adult.building or LIVES_ELSEWHERE.zh, f"{adult.birthday.year}年生"
+    building = adult.building or LIVES_ELSEWHERE.zh
+    born = f"{adult.birthday.year}年生"
     return building, f"{building}，{born}", f"{adult.home_zh or building}，{born}"

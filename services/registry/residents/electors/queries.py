@@ -30,7 +30,8 @@ _FOLLOWED = sa.text("SELECT rulings_followed FROM roll WHERE roll_id = :roll_id 
 def reveal_rulings(database: Database, context: Context, query: RevealRulings) -> RulingList:
     """Return an election's rulings with full names, and log the access. Raises: NotFound, Forbidden."""
     with database.writing(context) as uow:
-        connection, committee = uow.connection, uow.store(Committees).get(query.election_id)
+        connection = uow.connection
+        committee = uow.store(Committees).get(query.election_id)
         if committee is None:
             raise NotFound
         require_organiser(uow.principal, committee.community, [committee])

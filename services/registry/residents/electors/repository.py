@@ -119,7 +119,8 @@ def _select_other_elections(election_id: UUID) -> sa.CTE:
 
 def list_added_elsewhere(connection: Connection, election_id: UUID) -> set[UUID]:
     """Return the persons whom the committees of other open elections have added."""
-    other, ruling = _select_other_elections(election_id), rulings.c
+    other = _select_other_elections(election_id)
+    ruling = rulings.c
     # A revoked addition counts until the roll that has it is compiled again.
     is_on_roll = sa.exists().where(
         _electors.c.roll_id == other.c.roll_id, _electors.c.person_id == ruling.person_id

@@ -47,7 +47,8 @@ class Faults:
     """
 
     def __init__(self, answers: Mapping[str, ImportAnswer] | None = None) -> None:
-        self.answers, self.asked = answers or {}, dict[str, Asked]()
+        self.answers = answers or {}
+        self.asked = dict[str, Asked]()
         self.found: list[RowFault] = []
         self._warnings: list[RowFault] = []
         self._rows, self._cells = set[int](), set[tuple[int, str]]()

@@ -117,9 +117,11 @@ def _parse_word(field: str, word: str) -> tuple[str, Any] | None:
 
 def _parse_contact(line: Line, *, demo: bool) -> tuple[dict[str, Any], list[str]]:
     """Return the emergency contact, whose name and phone may share a cell, and the unreadable columns."""
-    name, phone = line.text("emergency_name") or "", line.text("emergency_phone")
+    name = line.text("emergency_name") or ""
+    phone = line.text("emergency_phone")
     if phone is None and (number := _PHONE.search(name)):
-        name, phone = name.replace(number[0], "").strip(" ,，:：/"), number[0]
+        name = name.replace(number[0], "").strip(" ,，:：/")
+        phone = number[0]
     contact: dict[str, Any] = {}
     if name := " ".join(name.split()):
         is_name = is_printable_line(name, MAX_CONTACT_NAME_LENGTH) and not name.startswith("#")

@@ -18,7 +18,8 @@ def fill_households(lines: Sequence[Line]) -> list[Line]:
     """
     if not _is_merged(lines):
         return list(lines)
-    code, filled = Cell(""), []
+    code = Cell("")
+    filled = []
     for line in lines:
         code = line.cells.get(_HOUSEHOLD, code)
         filled.append(line._replace(cells={**line.cells, _HOUSEHOLD: code}))

@@ -41,10 +41,8 @@ class Newcomer(NamedTuple):
 def parse_newcomer(line: Line, faults: Faults, *, demo: bool, today: date) -> Newcomer:
     """Parse a row into a person and their household, recording any faults."""
     faults.check(line)
-    household, name = (
-        faults.read_required(line, "household", normalise_code),
-        faults.read_required(line, "name", normalise_name),
-    )
+    household = faults.read_required(line, "household", normalise_code)
+    name = faults.read_required(line, "name", normalise_name)
     relation = faults.read(line, "relation", parse_relation, "not_one_of_these")
     kind = faults.read_id_kind(line, "id_kind")
     number = faults.read_id_number(line, "id_number", kind)

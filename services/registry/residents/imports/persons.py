@@ -169,7 +169,8 @@ def _check_relatives(
     A row's head is the nearest head above it in the file. `related` are the rows whose relation would be
     saved.
     """
-    home, heads = rows[0].household, [each for each in rows if each.relation is Relation.HEAD]
+    home = rows[0].household
+    heads = [each for each in rows if each.relation is Relation.HEAD]
     accepted = {each.person.name for each in heads if not faults.has_fault(each.row)}
     if not accepted and home not in known.heads:
         return
@@ -225,7 +226,8 @@ def _add_residence(
         person = msgspec.structs.replace(each.person, person_id=uuid4())
         since = each.since or (today if each.has_unclear_date else max(household.valid_from, person.birthday))
     else:
-        person, since = merge_details(found.person, each.person), each.since or today
+        person = merge_details(found.person, each.person)
+        since = each.since or today
         if found.latest is not None and since < (found.latest.valid_to or today):
             faults.add(each.row, "since", "before_leaving")
     residence = Residence(

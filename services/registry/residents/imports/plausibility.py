@@ -50,7 +50,8 @@ def question_care_needs(lines: Iterable[Line], columns: Sequence[Column], faults
     for line in lines:
         kept = line
         for at in sorted({*line.marks.merged, *line.marks.struck}):
-            column, is_merged = roles.get(at), at in line.marks.merged
+            column = roles.get(at)
+            is_merged = at in line.marks.merged
             if column == "remark" and at < len(line.row):
                 stated, rest = split_remark(line.row[at].text)
                 code = "care_merged" if is_merged else "struck_cell"
@@ -87,7 +88,8 @@ def question_identities(
     for line in lines:
         if _NUMBER.fullmatch(compact(line.text("name") or "")):
             faults.add(line.number, "name", "not_a_name")
-        written, proven = _read_birthday(line), _read_birthday_of_number(line, today)
+        written = _read_birthday(line)
+        proven = _read_birthday_of_number(line, today)
         kept = line
         if written and proven and written != proven:
             faults.confirm_row(line.number, "birthday", "differs_from_id_number")

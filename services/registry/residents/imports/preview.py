@@ -118,7 +118,8 @@ def collect_rows(
     notes = defaultdict[int, list[RowFault]](list)
     for each in (*plan.report.faults, *plan.report.warnings):
         notes[each.row].append(each)
-    faulty, vacant = {each.row for each in plan.report.faults}, {line.number for line in plan.placed.vacant}
+    faulty = {each.row for each in plan.report.faults}
+    vacant = {line.number for line in plan.placed.vacant}
     describer = _Describer(plan, homes)
     for line in iter_yielding(lines):
         noted = tuple(notes.get(line.number, ()))

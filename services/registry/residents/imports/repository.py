@@ -92,7 +92,8 @@ def load_place_names(connection: Connection, codes: Iterable[str]) -> dict[str, 
 
 def describe_owners(connection: Connection, codes: Iterable[str]) -> dict[str, str]:
     """Return the masked names of the present owners of those units that are on record, by code."""
-    names, vault = defaultdict[str, list[str]](list), get_person_settings().vault
+    names = defaultdict[str, list[str]](list)
+    vault = get_person_settings().vault
     rows = connection.execute(_OWNERS, {"codes": _filter_well_formed_codes(codes)})
     for code, organisation, person_id, name in rows:
         names[code].append(organisation or mask_name(decrypt_column(name, person_id, "name", vault)))

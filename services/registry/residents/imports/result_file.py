@@ -76,7 +76,8 @@ def _describe_column(column: Column, *, chinese: bool) -> str:
 
 def _keep_doubt(line: Line, column: Column, faults: Sequence[RowFault]) -> str:
     """Return a cell's text, marked if it is doubted, so that importing the result file asks again."""
-    text, role = _get_cell_text(line, column), get_column_role(column)
+    text = _get_cell_text(line, column)
+    role = get_column_role(column)
     if text and role in {"name", "owner_name"} and any(each.code == "struck_row" for each in faults):
         return text + _STRUCK
     is_doubted = any(each.column == role and each.code in _UNSEEN_IN_TEXT for each in faults)

@@ -44,14 +44,16 @@ def correct_person(message: CorrectPerson, uow: UnitOfWork) -> PersonReceipt:
 
     Raises: Forbidden, UnknownPerson, InvalidPerson, PersonKnown, UnknownHousehold, HeadKnown, MovedBefore.
     """
-    community, reason = require_managed_community(uow.principal), validate_reason(message.reason)
+    community = require_managed_community(uow.principal)
+    reason = validate_reason(message.reason)
     before = uow.store(PersonStore).get(message.person_id)
     if before is None or reads.find_person_community(uow.connection, message.person_id) != community:
         raise UnknownPerson
     person = apply_to_person(before, message)
     check_person(person, demo=get_person_settings().demo, today=get_today(uow), before=before)
     _check_number(person, uow)
-    earlier, lives_in = collect_replaced_values(before, person), None
+    earlier = collect_replaced_values(before, person)
+    lives_in = None
     residences = repository.lock_residences(uow.connection, person.person_id)
     if residences:
         latest = apply_to_residence(residences[0], message, died=before.died_on, dies=person.died_on)

@@ -82,7 +82,8 @@ def keep_survivors_alone(deleted: DeletedPerson, uow: UnitOfWork) -> None:
 
 
 def _save_facts(before: Person, facts: PersonFacts, uow: UnitOfWork) -> None:
-    person_id, person = before.person_id, replace(before, facts=facts)
+    person_id = before.person_id
+    person = replace(before, facts=facts)
     if earlier := collect_replaced_values(before, person):
         uow.store(PersonStore).put(person_id, person)
         correction = Correction(

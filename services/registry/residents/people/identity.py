@@ -50,7 +50,8 @@ class Register:
 
     def add(self, known: RegisteredPerson) -> None:
         """Add a person."""
-        person, name = known.person, normalise_name(known.person.name)
+        person = known.person
+        name = normalise_name(known.person.name)
         if person.id_number is not None:
             self._by_number[person.id_number] = known
         if person.phone is not None:

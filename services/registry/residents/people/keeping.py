@@ -39,7 +39,8 @@ def keep_persons(database: Database, context: Context, query: KeepPersons) -> bo
     Raises: Conflict.
     """
     with database.writing(context) as uow:
-        connection, ids = uow.connection, list(query.person_ids)
+        connection = uow.connection
+        ids = list(query.person_ids)
         gone = set(ids) - mark_named(connection, ids) - Callers.find(connection, ids).keys()
         if gone or connection.scalar(_IS_BEING_DELETED, {"ids": ids}):
             raise Conflict("somebody named here is off the register, or about to be; ask the service centre")

@@ -20,7 +20,8 @@ from contracts.registry.views.facts import PersonFacts
 from services.registry.residents.people.models import persons, residences
 from services.registry.residents.people.person import Person
 
-_own, _other = residences.c, residences.alias("other").c
+_own = residences.c
+_other = residences.alias("other").c
 _left_on = sa.func.coalesce(_other.valid_to, persons.c.died_on)
 # The day on which the last of the others left the home. It is null while one of them lives there.
 _ALONE_SINCE = (

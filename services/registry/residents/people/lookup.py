@@ -67,7 +67,8 @@ class _Reach(NamedTuple):
 
 def search_register(database: Database, context: Context, query: SearchRegister) -> RegisterMatches:
     """Return the residents and homes that match a text, and log the residents. Raises: Forbidden."""
-    text, limit = " ".join(fold_text(query.q).split()).strip(SEPARATORS), query.limit
+    text = " ".join(fold_text(query.q).split()).strip(SEPARATORS)
+    limit = query.limit
     with database.writing(context) as uow:
         connection = uow.connection
         reach = _find_reach(connection, uow.principal, query.community)

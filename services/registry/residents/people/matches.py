@@ -42,7 +42,8 @@ def find_by_name_and_number(connection: Connection, places: Iterable[str], folde
 
 def find_by_name(connection: Connection, places: Iterable[str], text: str) -> Matches:
     """Return the persons whose name contains a text, whole names first. There is no index of names."""
-    wanted, vault = fold_name(text), get_person_settings().vault
+    wanted = fold_name(text)
+    vault = get_person_settings().vault
     if len(wanted) < MIN_NAME_LENGTH:
         return Matches()
     whole: list[UUID] = []

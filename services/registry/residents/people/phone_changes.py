@@ -16,7 +16,8 @@ from contracts.registry.views.phones import PhoneCheck
 from services.registry.residents.people.models import phone_changes
 from services.registry.residents.people.sealed_store import SealedStore
 
-_change, _later = phone_changes.c, phone_changes.alias("later").c
+_change = phone_changes.c
+_later = phone_changes.alias("later").c
 # The change entered the person's present number, and nobody has confirmed it.
 IS_PENDING = sa.and_(
     _change.confirmed_at.is_(None),

@@ -190,7 +190,8 @@ def find_caller(database: Database, principal: Principal, query: FindCaller) -> 
     """
     if not principal.has(Role.HOTLINE, Role.CLERK):
         raise Forbidden
-    phone, vault = parse_phone(query.phone, demo=True), get_person_settings().vault
+    phone = parse_phone(query.phone, demo=True)
+    vault = get_person_settings().vault
     with database.reading() as connection:
         found = [
             decrypt_person(reads.find_person(connection, each), vault)

@@ -101,7 +101,8 @@ def list_page(
     connection: Connection, place: str, *, after: tuple[str, UUID], limit: int
 ) -> Sequence[sa.RowMapping]:
     """Return the persons who live within a place, ordered by household and starting after `after`."""
-    below, order = select_subtree(place), (_residence.household, _person.person_id)
+    below = select_subtree(place)
+    order = (_residence.household, _person.person_id)
     query = _PERSONS.join(below, below.c.code == _residence.household).where(sa.tuple_(*order) > after)
     return connection.execute(query.order_by(*order).limit(limit)).mappings().all()
 

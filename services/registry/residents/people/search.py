@@ -35,7 +35,8 @@ def find_persons(database: Database, principal: Principal, query: FindPersons) -
 
     Raises: Forbidden, Invalid.
     """
-    community, is_clerk = require_managed_community(principal), principal.has(Role.CLERK)
+    community = require_managed_community(principal)
+    is_clerk = principal.has(Role.CLERK)
     terms = {name: text for name in ("name", "phone", "id_number") if (text := getattr(query, name))}
     if len(terms) != 1:
         raise Invalid("a name, a phone or an identity number", field="name")

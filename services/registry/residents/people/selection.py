@@ -72,7 +72,8 @@ def select_people(
     """
     if wanted.service or wanted.approved is not msgspec.UNSET:
         raise Forbidden("only the service centre's clerks can list who is approved for a service")
-    vault, day = get_person_settings().vault, wanted.age_on or today
+    vault = get_person_settings().vault
+    day = wanted.age_on or today
     params = {"within": list(within), "place": wanted.place, "by_sex": bool(wanted.sex)}
     # As text, the encrypted columns would be twice as long.
     rows = direct.get_driver(connection).execute(_RESIDENTS, params, binary=True).fetchall()
@@ -80,7 +81,8 @@ def select_people(
     left_alone = find_left_alone(connection, [row[2] for row in rows if occupants[row[0]] == 1])
     # Most people share their facts with many others.
     decode = cache(decode_facts)
-    youngest, oldest = wanted.min_age or 0, inf if wanted.max_age is None else wanted.max_age
+    youngest = wanted.min_age or 0
+    oldest = inf if wanted.max_age is None else wanted.max_age
     people = []
     for household, grid, person_id, key, birthday, sealed, id_number in iter_yielding(rows):
         if not youngest <= (age := compute_age(birthday, day)) <= oldest:

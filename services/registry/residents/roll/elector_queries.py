@@ -125,7 +125,8 @@ def reveal_signing_list(database: Database, context: Context, query: RevealSigni
     """
     with database.writing(context) as uow:
         electorate = _load_electorate(uow, find_roll_community(uow.connection, query.roll_id) or "")
-        wanted, on_roll = set(query.entitlements), repository.list_entries(uow.connection, query.roll_id)
+        wanted = set(query.entitlements)
+        on_roll = repository.list_entries(uow.connection, query.roll_id)
         entries = [each for each in on_roll if each.entitlement_id in wanted]
         holders = {*(query.holders or {}).values()}
         named = [each for each in on_roll if each.entitlement_id in wanted or holders & {*each.electors}]
@@ -212,7 +213,8 @@ def _build_signing_line(
     names: dict[UUID, str],
     addresses: dict[str, Name],
 ) -> SigningLine:
-    listed, holder = (*entry.electors, *entry.organisations), (query.holders or {}).get(entry.entitlement_id)
+    listed = (*entry.electors, *entry.organisations)
+    holder = (query.holders or {}).get(entry.entitlement_id)
     departures = tuple((query.departures or {}).get(each) for each in listed)
     homes = [addresses[each] for each in entry.places]
     return SigningLine(

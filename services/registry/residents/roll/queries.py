@@ -84,10 +84,8 @@ def list_roll_entries(database: Database, principal: Principal, query: ListRollE
             connection, principal, community
         )
         found, cursor = _load_page(connection, query, elector=None if sees_all else UUID(principal.subject))
-        names, addresses = (
-            repository.load_names(connection, found),
-            repository.load_addresses(connection, found),
-        )
+        names = repository.load_names(connection, found)
+        addresses = repository.load_addresses(connection, found)
     names |= {each: masking.mask_name(names[each]) for each in _list_electors(found) if each in names}
     return RollEntryPage(
         items=tuple(_build_entry_view(each, names, addresses) for each in found), next_cursor=cursor
@@ -104,13 +102,12 @@ def reveal_roll(database: Database, context: Context, query: RevealRoll) -> Roll
         connection, caller = uow.connection, principal.subject
         _require_full_names(connection, principal, find_roll_community(connection, query.roll_id))
         if query.entitlements:
-            found, cursor = repository.find_entries(connection, query.roll_id, query.entitlements), None
+            found = repository.find_entries(connection, query.roll_id, query.entitlements)
+            cursor = None
         else:
             found, cursor = _load_page(connection, query, elector=None)
-        names, addresses = (
-            repository.load_names(connection, found),
-            repository.load_addresses(connection, found),
-        )
+        names = repository.load_names(connection, found)
+        addresses = repository.load_addresses(connection, found)
         unlogged = repository.filter_unlogged(connection, _list_electors(found), caller=caller, reason=REASON)
         for each in unlogged:
             log_reveal(

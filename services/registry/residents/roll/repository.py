@@ -236,7 +236,8 @@ def load_addresses(connection: Connection, found: Iterable[StoredRollEntry]) -> 
 
 def load_names(connection: Connection, found: Iterable[StoredRollEntry]) -> dict[UUID, str]:
     """Return the full names of persons and organisations by id."""
-    listed, vault = list(found), get_person_settings().vault
+    listed = list(found)
+    vault = get_person_settings().vault
     person_ids = [each for entry in listed for each in entry.electors]
     others = [each for entry in listed for each in entry.organisations]
     persons = connection.execute(_PERSONS, {"ids": person_ids})
@@ -254,7 +255,9 @@ def filter_unlogged(
 
 def list_adults(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Adult]:
     """Return the adults who lived within a place, or within these `parts` of it, on a day."""
-    chosen, residence, person = _select_chosen_places(place, parts), models.residences.c, models.persons.c
+    chosen = _select_chosen_places(place, parts)
+    residence = models.residences.c
+    person = models.persons.c
     query = sa.select(residence.household, residence.person_id).where(
         residence.household == chosen.c.code,
         person.person_id == residence.person_id,
@@ -266,7 +269,9 @@ def list_adults(connection: Connection, place: str, parts: Sequence[str] = (), *
 
 def list_shares(connection: Connection, place: str, parts: Sequence[str] = (), *, as_of: date) -> list[Share]:
     """Return the ownerships within a place or these `parts` of it on a day, excluding parking spaces."""
-    chosen, unit, ownership = _select_chosen_places(place, parts), units.c, ownerships.c
+    chosen = _select_chosen_places(place, parts)
+    unit = units.c
+    ownership = ownerships.c
     query = sa.select(
         unit.unit_id, unit.place, unit.area_hundredths_m2, ownership.owner_id, ownership.person_id
     ).where(

@@ -43,7 +43,8 @@ def read_kml(content: bytes) -> Layer:
 
 def _parse(text: str) -> Element:
     """Parse KML and return its root element, with the namespaces removed from all tags."""
-    depth, element = 0, Element("kml")
+    depth = 0
+    element = Element("kml")
     for event, element in iterparse(io.StringIO(text.lstrip()), events=("start", "end")):
         depth += 1 if event == "start" else -1
         if depth > _DEEPEST:

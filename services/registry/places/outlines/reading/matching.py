@@ -42,7 +42,8 @@ class Matcher:
         self._names = names = PlaceNames(places)
         self._by_code = {each.code.lower(): each for each in places if each.tier is not Tier.STREET}
         self._communities, self._grids = cache(names.find_communities), cache(names.find_grids)
-        communities, grids = defaultdict[str, set[str]](set), set[str]()
+        communities = defaultdict[str, set[str]](set)
+        grids = set[str]()
         for feature in features:
             above = next(
                 (each.code for each in self._find_named_communities(feature, feature.attributes)), None

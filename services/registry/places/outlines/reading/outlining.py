@@ -92,7 +92,8 @@ def _iter_outlines(
             _, polygons = found.setdefault(key, (match._replace(label=subject), []))
             polygons += _convert_polygons(feature, partial(convert, subject))
     for match, polygons in found.values():
-        kept, place = simplify_polygons(polygons), match.place
+        kept = simplify_polygons(polygons)
+        place = match.place
         if place is not None and not kept:
             raise ReferenceDataError(match.label, "no_area")
         yield PreviewedOutline(

@@ -150,10 +150,8 @@ def _iter_holders(
         return next((each for each in among if each.valid_to is None and each.traits.serves(purpose)), None)
 
     for purpose in Purpose:
-        holder, before = (
-            find(purpose, *listed.values(), *others.categories.values()),
-            find(purpose, *known.values()),
-        )
+        holder = find(purpose, *listed.values(), *others.categories.values())
+        before = find(purpose, *known.values())
         if holder is None:
             continue
         is_outside = before is not None and (

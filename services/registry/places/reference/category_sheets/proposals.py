@@ -77,15 +77,14 @@ class Proposer:
 
     def propose(self, entry: Entry) -> Proposal:
         """Return an entry's category. One that is on record keeps what it has. Raises: ReferenceDataError."""
-        on, before = self._setting.on, self._setting.known.get(entry.code)
+        on = self._setting.on
+        before = self._setting.known.get(entry.code)
         name = self._choose_name(entry, before)
         parent = entry.parent.code if entry.parent else None
         if before is not None and _is_same(entry, name, before):
             english = name if before.name_en == before.name_zh else before.name_en
-            category, is_new = (
-                replace(before, parent=parent, name_zh=name, name_en=english, valid_to=None),
-                False,
-            )
+            category = replace(before, parent=parent, name_zh=name, name_en=english, valid_to=None)
+            is_new = False
         else:
             meaning = before.traits.meaning + 1 if before else 1
             task: dict[str, Any] = dict.fromkeys(Task._fields)

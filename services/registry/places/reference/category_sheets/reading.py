@@ -173,7 +173,8 @@ def _read_path(line: Line, levels: Sequence[str], *, above: _Path, repeating: se
         number = _read_number(line, f"{level}_number")
         if level == filled[-1]:
             number = number or _read_number(line, "number")
-        name, before = _read_name(line, level), above.get(level) if is_as_above else None
+        name = _read_name(line, level)
+        before = above.get(level) if is_as_above else None
         is_left_out = level not in filled and level in repeating and filled[0] in path
         if name and (number or before is None or before.name != name):
             path[level] = _Step(number, name)

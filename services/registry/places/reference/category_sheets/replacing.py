@@ -38,7 +38,8 @@ def list_choices(choices: CategoryChoices, standard: Mapping[str, Category]) -> 
     """Return the choices by code. A category that is given a purpose resembles the standard one for it."""
     found = dict(choices.items)
     for purpose, code in choices.purposes.items():
-        own, model = found.get(code, CategoryChoice()), _find_model(purpose, standard)
+        own = found.get(code, CategoryChoice())
+        model = _find_model(purpose, standard)
         found[code] = replace(own, resembles=own.resembles or model.code)
     return found
 

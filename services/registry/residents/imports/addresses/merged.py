@@ -34,7 +34,8 @@ def fill_addresses(lines: Sequence[Line], *, homes: bool) -> list[Line]:
     for line in lines:
         is_of_another = line.cells.get("household") not in (None, above.get("household"))
         is_member = shares_homes and not (_names_home(line) or is_head(line) or is_of_another)
-        cells, is_same = dict(line.cells), True
+        cells = dict(line.cells)
+        is_same = True
         for name in used:
             cell = cells.get(name)
             is_left_out = cell is None and is_same and (is_member or name in merged)

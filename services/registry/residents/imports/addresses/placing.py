@@ -83,7 +83,8 @@ def resolve_homes(
             wanted[written] = _Wanted(address, *find_area(tuple(named), area))
         except Unreadable as error:
             refused[written] = error
-    finder, homes = _Finder(directory, wanted.values()), dict[Written, str]()
+    finder = _Finder(directory, wanted.values())
+    homes = dict[Written, str]()
     # Rows that say more come first, so that the order of the rows makes no difference.
     for written in iter_yielding(sorted(wanted, key=lambda each: _rank_by_missing_parts(wanted[each]))):
         try:
@@ -179,7 +180,8 @@ class _Finder:
 
         The address must name a doorway if, and only if, the homes on record in that building have one.
         """
-        building, address = self._find_building(wanted), wanted.address
+        building = self._find_building(wanted)
+        address = wanted.address
         doorways = self._directory.get_parts(building)
         is_without = any(address.flat in self._directory.get_parts(each) for each in doorways.get("", ()))
         if address.number and not address.doorway and not is_without and doorways.keys() - {""}:

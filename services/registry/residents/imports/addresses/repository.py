@@ -52,7 +52,9 @@ def load_directory(connection: Connection, today: date) -> Directory:
     """Load the places of the district, a page at a time, so that other work goes on meanwhile."""
     scheduled = connection.execute(_SCHEDULED).all()
     closing = {code for code, closes in scheduled if closes}
-    sites, taken, after = YieldingList[Site](), [code for code, _ in scheduled], ""
+    sites = YieldingList[Site]()
+    taken = [code for code, _ in scheduled]
+    after = ""
     # Other services may still have cases at a building that was removed, so its code is not given again.
     taken += connection.scalars(_REMOVED)
     while rows := connection.execute(_SITES, {"today": today, "after": after, "limit": _PAGE}).all():
@@ -78,7 +80,8 @@ def save(directory: Directory, uow: UnitOfWork, pace: Callable[[Iterable[Any]], 
     Raises: Unavailable if the places have changed since they were read. The next attempt reads them again.
     """
     lock_definitions(uow.connection)
-    store, added = uow.store(PlaceStore), directory.added
+    store = uow.store(PlaceStore)
+    added = directory.added
     for start in range(0, len(added), _BATCH_SIZE):
         store.prefetch(each.code for each in added[start : start + _BATCH_SIZE])
     if any(store.get(each.code) for each in iter_yielding(added)) or _has_closing_parent(

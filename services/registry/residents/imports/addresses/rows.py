@@ -64,7 +64,8 @@ def place_rows(
     estates: Mapping[str, str] | None = None,
 ) -> Placed:
     """Find the home of each row that has an address and no code of a place; faults are recorded."""
-    lines, columns = YieldingList(lines), _CODES[kind]
+    lines = YieldingList(lines)
+    columns = _CODES[kind]
     codes = {normalise_code(text) for line in lines if (text := _read_code(line, columns))}
     known = repository.filter_known_codes(connection, codes) if codes else set()
     found = ((line.number, _read_address(line, columns, known, has_addresses=not codes)) for line in lines)

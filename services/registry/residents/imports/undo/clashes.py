@@ -29,7 +29,8 @@ def find_clashing_import(
         return None
     buildings = repository.list_buildings(connection, require_import_community(principal, correct=False))
     entries = repository.select_for(connection, _ENTRIES, set(person_ids), buildings=buildings)
-    counts, now = Counter(row.import_id for row in entries), connection.scalar(_NOW)
+    counts = Counter(row.import_id for row in entries)
+    now = connection.scalar(_NOW)
     found = [
         ClashingImport(import_id=key, imported_at=each.imported_at, rows=counts[key])
         for key, each in repository.Records.find(connection, list(counts)).items()

@@ -62,7 +62,8 @@ def is_recent(record: ImportRecord, now: datetime) -> bool:
 
 def request_undo(message: UndoImport, uow: UnitOfWork) -> ImportReceipt:
     """撤销导入: queue the undoing of an import. Raises: Forbidden, NotFound, Conflict."""
-    connection, community = uow.connection, require_import_community(uow.principal, correct=False)
+    connection = uow.connection
+    community = require_import_community(uow.principal, correct=False)
     buildings = repository.list_buildings(connection, community)
     found = repository.list_records(connection, community, buildings, import_id=message.import_id)
     if not found:

@@ -152,7 +152,9 @@ def _load_standings(
     confirmed = usage.find_confirmed_phones(connection, written, since)
     taken = _find_taken_numbers(connection, written.values())
     for person_id, person in present.items():
-        each, home, home_use = written[person_id], homes.get(person_id), None
+        each = written[person_id]
+        home = homes.get(person_id)
+        home_use = None
         if each.home_before is not None:
             home_use = None if building_of.get(each.home_before.household) in own else KeptReason.CONFLICT
         elif each.home_after is not None:

@@ -53,7 +53,8 @@ def list_imports(database: Database, principal: Principal, query: ListImports) -
         )
         if query.import_id is not None and not found:
             raise NotFound
-        records, now = found[:PAGE_SIZE], connection.scalar(_NOW)
+        records = found[:PAGE_SIZE]
+        now = connection.scalar(_NOW)
         allowed = [each.import_id for each in records if may_import(principal, each) and is_recent(each, now)]
         open_ids = repository.filter_with_entries(connection, allowed, buildings)
         undos = repository.list_undos(connection, [each.import_id for each in records])

@@ -64,7 +64,8 @@ def reverse(written: PersonWritten, now: Standing) -> Reversal:
         # A death ends a residence, so neither goes back without the other.
         is_as_imported = now.home == written.home_after and now.person.died_on == after.died_on
         obstacle = now.home_use if is_as_imported else _explain_change(now, KeptReason.MOVED)
-        restores_home, reason = obstacle is None, obstacle or reason
+        restores_home = obstacle is None
+        reason = obstacle or reason
     if restores_home:
         person, imported = replace(person, died_on=before.died_on), replace(imported, died_on=before.died_on)
         written = replace(written, home_after=written.home_before)
