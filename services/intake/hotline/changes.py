@@ -86,11 +86,12 @@ def _list_additions(ticket: Ticket, case: Case, wording: AddTicketChanges) -> li
 def _split_sentences(text: str) -> dict[str, str]:
     """Return the sentences of a text, each ending in a punctuation mark, keyed by their normalised form."""
     found = (each.strip() for part in text.split(REMARKS) for each in _SENTENCE.findall(part))
-    return {
-        key: each if each[-1] in _ENDS else f"{each}。"
-        for each in (each[:_LONGEST_SENTENCE] for each in found)
-        if (key := _normalise(each))
-    }
+    sentences = {}
+    for each in found:
+        sentence = each[:_LONGEST_SENTENCE]
+        if key := _normalise(sentence):
+            sentences[key] = sentence if sentence[-1] in _ENDS else f"{sentence}。"
+    return sentences
 
 
 def _normalise(text: str) -> str:
@@ -105,13 +106,13 @@ def _is_known(sentence: str, known: Collection[str]) -> bool:
 
 def _is_masked_form(masked: str, plain: str) -> bool:
     """Return whether `masked` is the sentence `plain` with one name masked."""
-    if MASK not in masked:
-        return False
     parts = masked.split(MASK)
-    return any(
-        (before or after) and re.fullmatch(f"{re.escape(before)}.{{2,4}}{re.escape(after)}", plain)
-        for before, after in ((MASK.join(parts[:at]), MASK.join(parts[at:])) for at in range(1, len(parts)))
-    )
+    for at in range(1, len(parts)):
+        before, after = MASK.join(parts[:at]), MASK.join(parts[at:])
+        with_any_name = f"{re.escape(before)}.{{2,4}}{re.escape(after)}"
+        if (before or after) and re.fullmatch(with_any_name, plain):
+            return True
+    return False
 
 
 COMMANDS = (command(AddTicketChanges, add_changes),)

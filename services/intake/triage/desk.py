@@ -93,7 +93,7 @@ def list_triage(database: Database, principal: Principal, query: ListTriage) -> 
             cases, query.limit, lambda last: _build_cursor(last, waits.get(last.case_id), order)
         )
         suggestions = {case.case_id: _suggest_categories(suggester, case) for case in page}
-        placed = _assume_mentions(connection, page)
+        placed = _move_to_mentioned_places(connection, page)
         suggestions = _apply_local_leads(connection, placed, suggestions)
         offices = load_street_offices(connection)
         streets = {case.case_id: find_street_office(case, offices) for case in placed}
@@ -197,17 +197,19 @@ def _collect_item_fields(case: Case, principal: Principal, wait: Wait | None) ->
 QUERIES = (answer(ListTriage, list_triage), answer(ListNearbyCases, list_nearby_cases))
 
 
-def _assume_mentions(connection: Connection, cases: Sequence[Case]) -> list[Case]:
+def _move_to_mentioned_places(connection: Connection, cases: Sequence[Case]) -> list[Case]:
     """Return the cases as if they had been moved to the places that they mention."""
     codes = {each.place.mention.code for each in cases if each.place.mention}
     found = PlaceStore.find(connection, codes) if codes else {}
     communities = {code: each.parent if each.tier is Tier.GRID else code for code, each in found.items()}
-    return [
-        each.with_changes(grid=mention.code, community=communities[mention.code])
-        if (mention := each.place.mention) and mention.code in communities
-        else each
-        for each in cases
-    ]
+
+    def move(case: Case) -> Case:
+        mention = case.place.mention
+        if mention is None or mention.code not in communities:
+            return case
+        return case.with_changes(grid=mention.code, community=communities[mention.code])
+
+    return [move(each) for each in cases]
 
 
 def _apply_local_leads(

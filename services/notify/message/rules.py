@@ -75,9 +75,9 @@ class Rule(NamedTuple):
 
 
 def _awaits_category(event: NotifiedEvent) -> bool:
-    return isinstance(event, intake.CaseReported) and (
-        (event.category is None or event.by_guest) and not (event.in_flood or event.joins_incident)
-    )
+    if not isinstance(event, intake.CaseReported) or event.in_flood or event.joins_incident:
+        return False
+    return event.category is None or event.by_guest
 
 
 def _is_new_danger(event: NotifiedEvent) -> bool:
@@ -722,7 +722,7 @@ def list_required_relations(event: NotifiedEvent) -> list[Relation]:
 
 def needs_followers(event: NotifiedEvent) -> bool:
     """Return whether handling an event requires the followers of its case."""
-    of_order = isinstance(event, WorkOrderEvent)
-    return isinstance(event, intake.CaseSupported | intake.CaseFollowingChanged) or any(
-        rule.to is To.SUPPORTERS or (of_order and rule.to is To.REPORTER) for rule in list_rules(event)
-    )
+    if isinstance(event, intake.CaseSupported | intake.CaseFollowingChanged):
+        return True
+    addressees = [rule.to for rule in list_rules(event)]
+    return To.SUPPORTERS in addressees or (isinstance(event, WorkOrderEvent) and To.REPORTER in addressees)

@@ -9,7 +9,7 @@ from contracts.vocabulary import Role
 from services.registry.committees.committee import Committee, Holder, Supervisors, Term
 
 # How long an election committee may print letters, and a winner may reclaim an account opened by one.
-LETTERS = timedelta(days=30)
+_LETTER_PERIOD = timedelta(days=30)
 DISTRICT = (Role.DISPATCHER, Role.INSPECTOR)
 
 
@@ -58,7 +58,8 @@ def leads_handover(principal: Principal, committee: Committee, term: Term, *, to
     is_coming = term == committee.coming
     outgoing = {each.person_id for _, each in committee.iter_posts()} if is_coming else term.outgoing
     presides = principal.is_in_person and principal.account in term.presiding
-    return presides and principal.account not in outgoing and (is_coming or today <= term.first_day + LETTERS)
+    is_in_time = is_coming or today <= term.first_day + _LETTER_PERIOD
+    return presides and principal.account not in outgoing and is_in_time
 
 
 def choose_invitation_way(
@@ -79,12 +80,12 @@ def choose_invitation_way(
         return None
     presides = principal.is_in_person and principal.account in term.presiding
     is_district = principal.has(Role.DISPATCHER) and not principal.has(Role.COMMITTEE, Role.CLERK)
-    may_print = is_district or (presides and today <= term.first_day + LETTERS)
+    may_print = is_district or (presides and today <= term.first_day + _LETTER_PERIOD)
     return InvitationWay.LETTER if may_print else None
 
 
 def _was_recently_invited_by_letter(holder: Holder, today: date) -> bool:
     return any(
-        each.way is InvitationWay.LETTER and today <= to_local_day(each.at) + LETTERS
+        each.way is InvitationWay.LETTER and today <= to_local_day(each.at) + _LETTER_PERIOD
         for each in holder.invitations[-1:]
     )

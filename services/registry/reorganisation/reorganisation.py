@@ -89,9 +89,10 @@ def find_role(reorganisation: Reorganisation | None, step: Step, principal: Prin
     heirs = {each.heir for each in reorganisation.handover} if reorganisation else set()
     is_heir = not heirs.isdisjoint(principal.communities)
     roles = sorted(roles_of(step, reorganisation.state if reorganisation else None), key=list(Actor).index)
-    return next(
-        (each for each in roles if principal.has(each) and (is_heir or each is Actor.DISPATCHER)), None
-    )
+    for role in roles:
+        if principal.has(role) and (is_heir or role is Actor.DISPATCHER):
+            return role
+    return None
 
 
 def authorize(

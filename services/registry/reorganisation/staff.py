@@ -56,22 +56,19 @@ def reassign(
 
     A seat in a residents' committee ends with the community. Only an election gives a new seat.
     """
-    if all(set(each.roles) == {Role.RESIDENT} for each in list_appointments(account)):
+    before = list_appointments(account)
+    if all(set(each.roles) == {Role.RESIDENT} for each in before):
         # Residents follow their homes.
         return account
-    own = find_unit(account, tree.on)
-    terms = tuple(
-        new
-        for each in list_appointments(account)
-        for is_own in [own is not None and own in (each.community, each.department)]
-        for own_move in [(move if is_own else None) or _follow_office(account, each, tree, offices)]
-        for new in _split_appointment(each, tree, offices, own_move, elected_in if is_own else None)
-    )
-    return (
-        account
-        if terms == list_appointments(account)
-        else replace(account, appointments=terms).as_of(tree.on)
-    )
+    own_unit = find_unit(account, tree.on)
+    after: list[Appointment] = []
+    for each in before:
+        is_own = own_unit is not None and own_unit in (each.community, each.department)
+        own_move = move if is_own and move else _follow_office(account, each, tree, offices)
+        after += _split_appointment(each, tree, offices, own_move, elected_in if is_own else None)
+    if tuple(after) == before:
+        return account
+    return replace(account, appointments=tuple(after)).as_of(tree.on)
 
 
 def _follow_office(

@@ -183,7 +183,8 @@ def _log_access(database: Database, principal: Principal, views: Sequence[Regist
     seen: dict[tuple[str, ...], set[UUID]] = {}
     for view in views:
         unmasked = ("id_number", "phone") if view.settled_at is None and principal.has(Role.CLERK) else ()
-        facts = (FACTS,) if view.details.needs or (view.original and view.original.needs) else ()
+        shows_needs = view.details.needs or (view.original and view.original.needs)
+        facts = (FACTS,) if shows_needs else ()
         fields = ("home_notes", *facts, *(each for each in unmasked if getattr(view.details, each)))
         ids = (view.details.person_id, *view.details.members, *(each.person_id for each in view.matches))
         seen.setdefault(fields, set()).update(each for each in ids if each)

@@ -12,7 +12,6 @@ from contracts.changes import Change
 from contracts.registry.events import UpdateNews
 from contracts.registry.views.updates import UpdateKind, UpdateState
 from services.registry.hooks import PersonChange
-from services.registry.residents.people.person import Person
 from services.registry.residents.people.repository import PersonStore
 from services.registry.updates.news import compute_due_time, publish
 from services.registry.updates.repository import RegisterUpdates
@@ -57,12 +56,11 @@ def close_if_recorded(
     if (update.state, details.kind) != (UpdateState.WAITING, UpdateKind.DEATH):
         return None
     residents = uow.connection.scalars(_EVER_RESIDENT, {"household": details.household}).all()
-    named: list[Person] = [
-        each
-        for each in map(uow.store(PersonStore).get, sorted(residents))
-        if each
-        and (each.person_id == person_id if person_id else fold_name(each.name) == fold_name(details.name))
-    ]
+    people = [each for each in map(uow.store(PersonStore).get, sorted(residents)) if each]
+    if person_id:
+        named = [each for each in people if each.person_id == person_id]
+    else:
+        named = [each for each in people if fold_name(each.name) == fold_name(details.name)]
     if len(named) != 1 or named[0].died_on is None:
         return None
     publish(update, UpdateNews.MERGED, uow)

@@ -85,12 +85,11 @@ def is_blamed(local: LocalLead, texts: Iterable[str]) -> bool:
 
     Asking it for a repair does not count as a complaint.
     """
-    called = _CALLED[local.remit.kind]
-    return any(
-        complains_about(text, local.name)
-        or ((called.search(text) or local.name in text) and _BLAME.search(text))
-        for text in texts
-    )
+    for text in texts:
+        is_mentioned = local.name in text or _CALLED[local.remit.kind].search(text)
+        if complains_about(text, local.name) or (is_mentioned and _BLAME.search(text)):
+            return True
+    return False
 
 
 def finds_fault(text: str) -> bool:

@@ -132,7 +132,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     if (
         command.category is None
         or waits_for_dispatcher(outcome.case)
-        or _lacks_place(case)
+        or _needs_place_review(case)
         or (category is not None and lacks_lead(case, category))
         or (case.danger.is_active and category is None)
     ):
@@ -143,7 +143,7 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
     )
 
 
-def _lacks_place(case: Case) -> bool:
+def _needs_place_review(case: Case) -> bool:
     """Return whether an ordinary report needs a dispatcher to accept its place, or to ask for one."""
     is_unknown = case.report.reported_by is By.RESIDENT and case.place.grid == UNKNOWN_PLACE
     return case.classification.urgency is not Urgency.URGENT and (

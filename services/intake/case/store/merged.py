@@ -76,15 +76,16 @@ def count_members(connection: Connection, main_id: UUID) -> int:
 def _select_counts() -> Query:
     """Select the number of households of each main case in `ids`.
 
-    A household that said "not fixed" has a case of its own now, but still counts. Of a supporter only the
-    account is known. A count must not reveal that somebody has reported a matter in confidence.
+    A household that said "not fixed" and got a case of its own still counts. Supporters are counted by
+    account, since their household is not known. Confidential reports are left out, so that the count does not
+    reveal them.
     """
-    starts = sa.union(
+    roots = sa.union(
         sa.select(c.case_id.label("main_id"), c.case_id).where(equals_any(c.case_id, "ids")),
         sa.select(_ANSWER.main_id, _ANSWER.case_id).where(equals_any(_ANSWER.main_id, "ids"), ~_ANSWER.fixed),
     ).subquery()
-    first = sa.select(starts).cte("members", recursive=True)
-    member = first.union(sa.select(first.c.main_id, c.case_id).where(c.master_id == first.c.case_id)).c
+    tree = sa.select(roots).cte("members", recursive=True)
+    member = tree.union(sa.select(tree.c.main_id, c.case_id).where(c.master_id == tree.c.case_id)).c
     # A report that joins an incident without a category stays unread by the centre, but is no secret.
     is_only_unread = sa.and_(
         c.incident_id == member.main_id, c.category.is_(None), ~IS_CONFIDENTIAL, ~IS_HIDDEN, ~c.danger

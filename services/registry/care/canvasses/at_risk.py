@@ -42,12 +42,13 @@ def find_people_at_risk(
     oldest = {each.household: each.person_id for each in reversed(people)}
     rows = connection.execute(_IN_CARE, {"grids": list({each.grid for each in people})})
     in_care = {person_id or oldest.get(household) for person_id, household in rows}
-    return {
-        each.person_id: PersonAtRisk(each.household, needs, each.person_id in in_care)
-        for each in people
-        if (needs := tuple(need for need in CareNeed if getattr(each.facts, need)))
-        or each.person_id in in_care
-    }
+    at_risk = {}
+    for person in people:
+        needs = tuple(need for need in CareNeed if getattr(person.facts, need))
+        is_in_care = person.person_id in in_care
+        if needs or is_in_care:
+            at_risk[person.person_id] = PersonAtRisk(person.household, needs, is_in_care)
+    return at_risk
 
 
 def sort_by_risk(
@@ -58,13 +59,14 @@ def sort_by_risk(
     Somebody at high risk who has not opened comes before all others. A home that has asked for help ranks
     with those who cannot wait. Targets with the same risk stay in the order of their addresses.
     """
-    explained = (
-        replace(each, needs=found.needs, has_regular_care=found.has_regular_care)
-        if each.person and (found := people.get(each.person.person_id))
-        else each
-        for each in targets
-    )
-    rated = (replace(each, is_high_risk=any(_rate_risk(each))) for each in explained)
+
+    def add_needs(target: CanvassTargetView) -> CanvassTargetView:
+        found = people.get(target.person.person_id) if target.person else None
+        if found is None:
+            return target
+        return replace(target, needs=found.needs, has_regular_care=found.has_regular_care)
+
+    rated = (replace(each, is_high_risk=any(_rate_risk(each))) for each in map(add_needs, targets))
     return tuple(sorted(rated, key=_rate_urgency, reverse=True))
 
 

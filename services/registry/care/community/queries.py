@@ -84,10 +84,11 @@ def _compute_staffing_figure(connection: Connection, code: str, today: date) -> 
     if not grids:
         raise NotFound
     charges = group_workers_by_grid(staff_reads.list_open_accounts(connection), today)
+    days = [today + timedelta(days=ahead) for ahead in range(_DAYS_AHEAD)]
     staffed = [
         any((each.first_day or day) <= day <= (each.last_day or day) for each in charges.get(grid.code, ()))
         for grid in grids
-        for day in (today + timedelta(days=ahead) for ahead in range(_DAYS_AHEAD))
+        for day in days
     ]
     return CommunityFigure(name="grid_days_staffed", numerator=sum(staffed), denominator=len(staffed))
 

@@ -34,7 +34,7 @@ def is_in_charge(
     """Return whether one of the `staff` is a worker of a commitment's grid, or a clerk of its community."""
     accounts = [each for each in staff if each.account_id == account_id]
     charges = group_workers_by_grid(accounts, day).get(commitment.grid, ())
-    return any((each.first_day or day) <= day for each in charges) or any(
-        Role.CLERK in post.roles and post.community == commitment.community
-        for post in (each.as_of(day) for each in accounts)
-    )
+    if any((each.first_day or day) <= day for each in charges):
+        return True
+    posts = (each.as_of(day) for each in accounts)
+    return any(Role.CLERK in post.roles and post.community == commitment.community for post in posts)

@@ -167,9 +167,11 @@ def _may_see_ended(
     A watch that was replaced by a new watch has no `ending` and is hidden.
     """
     ending = get_terms(ended).ending
-    return ending is not None and (
-        ended.grid in grids or (ending is not WatchEnding.DIED and takes_part(connection, ended, account))
-    )
+    if ending is None:
+        return False
+    if ended.grid in grids:
+        return True
+    return ending is not WatchEnding.DIED and takes_part(connection, ended, account)
 
 
 def _build_watch_view(

@@ -78,19 +78,18 @@ def apply_notice(notice: HolidayNotice, known: Callable[[int], Year]) -> list[Ye
     for number in sorted({notice.year, *(day.year for day in notice.days)}):
         before = known(number)
         is_own = number == notice.year
-        days = {
-            day: works
-            for day, works in _list_exceptional_days(before).items()
-            if not (is_own and notice.is_whole) or day.month == _DECEMBER
-        } | {day: works for day, works in notice.days.items() if day.year == number}
+        kept = _list_exceptional_days(before)
+        if is_own and notice.is_whole:
+            kept = {day: works for day, works in kept.items() if day.month == _DECEMBER}
+        days = kept | {day: works for day, works in notice.days.items() if day.year == number}
+        holidays = sorted(day for day, works in days.items() if not works and not is_weekend(day))
+        working_weekends = sorted(day for day, works in days.items() if works)
         years.append(
             Year(
                 year=number,
                 provisional=before.provisional and not is_own,
-                holidays=tuple(
-                    sorted(day for day, works in days.items() if not works and not is_weekend(day))
-                ),
-                working_weekends=tuple(sorted(day for day, works in days.items() if works)),
+                holidays=tuple(holidays),
+                working_weekends=tuple(working_weekends),
             )
         )
     return years

@@ -22,7 +22,10 @@ def is_same_matter(old: Category, new: Category) -> bool:
         return True
     shorter, longer = sorted((_GENERAL.sub("", each.name_zh) for each in (old, new)), key=len)
     words = [shorter[start : start + 2] for start in range(len(shorter) - 1)]
-    return bool(words) and (shorter in longer or (is_same_task and any(each in longer for each in words)))
+    if not words:
+        return False
+    shares_word = any(each in longer for each in words)
+    return shorter in longer or (is_same_task and shares_word)
 
 
 def has_new_meaning(old: object, new: object) -> bool:

@@ -90,10 +90,14 @@ def find_streets(typed: str, streets: Iterable[Place]) -> list[Place]:
 
     `城关` matches both 城关镇 and 城关街道, but those two do not match each other.
     """
-    own = _make_street_key(typed)
+    typed_key = _make_street_key(typed)
     keys = [(each, _make_street_key(each.name_zh)) for each in streets]
-    return [each for each, key in keys if key == own] or [
-        each for each, key in keys if _OF_STREET.sub("", key) == own or _OF_STREET.sub("", own) == key
+    if exact := [each for each, key in keys if key == typed_key]:
+        return exact
+    return [
+        each
+        for each, key in keys
+        if _OF_STREET.sub("", key) == typed_key or _OF_STREET.sub("", typed_key) == key
     ]
 
 

@@ -80,14 +80,16 @@ def _name_streets(views: tuple[PlaceView, ...], units: list[Place]) -> tuple[Pla
 def _revert_to_day(found: list[Place], history: History, query: ListPlaces, day: date) -> list[Place]:
     """Replace changed places with their versions of `day`, keeping today's names."""
     changed = history.changed
-    then = [
-        msgspec.structs.replace(each, name_zh=last.name_zh, name_en=last.name_en)
-        for code in changed
-        if (each := history.find_place(code, day)) and (last := history.find_place(code, date.max))
-        if (query.ended or each.exists_on(day)) and query.parent in (None, each.parent)
-        if query.tier in (None, each.tier)
-    ]
-    return sorted([*(each for each in found if each.code not in changed), *then], key=lambda each: each.code)
+    places = [each for each in found if each.code not in changed]
+    for code in changed:
+        place = history.find_place(code, day)
+        latest = history.find_place(code, date.max)
+        if place is None or latest is None:
+            continue
+        is_wanted = query.parent in (None, place.parent) and query.tier in (None, place.tier)
+        if is_wanted and (query.ended or place.exists_on(day)):
+            places.append(msgspec.structs.replace(place, name_zh=latest.name_zh, name_en=latest.name_en))
+    return sorted(places, key=lambda each: each.code)
 
 
 def get_place_history(database: Database, query: GetPlaceHistory) -> PlaceHistory:

@@ -51,11 +51,10 @@ def list_district_wide(
     categories: Iterable[Category], departments: Iterable[Department], on: date
 ) -> set[str]:
     """Return the departments that cannot become local: those that lead a category or supervise."""
-    return {
-        each.department
-        for each in categories
-        if each.department and (each.valid_to is None or on < each.valid_to)
-    } | {each.remit.supervisor for each in departments if each.remit}
+    current = (each for each in categories if each.valid_to is None or on < each.valid_to)
+    leads = {each.department for each in current if each.department}
+    supervisors = {each.remit.supervisor for each in departments if each.remit}
+    return leads | supervisors
 
 
 def follow_streets(

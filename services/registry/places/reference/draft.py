@@ -227,12 +227,14 @@ class Draft:
 
         Raises: InvalidReference.
         """
-        renamed = [
-            each
-            for each in changed
-            if (old := self.find_previous(ReferenceKind.PLACE, each.code))
-            and (old.name_zh != each.name_zh or (each.tier is Tier.COMMUNITY and old.parent != each.parent))
-        ]
+        renamed = []
+        for place in changed:
+            old = self.find_previous(ReferenceKind.PLACE, place.code)
+            if old is None:
+                continue
+            has_moved = place.tier is Tier.COMMUNITY and old.parent != place.parent
+            if has_moved or old.name_zh != place.name_zh:
+                renamed.append(place)
         if not renamed:
             return
         places = self.list_definitions(Place) | {each.code: each for each in changed}

@@ -314,36 +314,34 @@ def _match(units: list[_Unit], known: Known, chosen: Mapping[str, int | None]) -
         return compact(each.name_zh) in map(compact, [unit.name] if unit.street else unit.spellings)
 
     def has_street(unit: _Unit, each: Department) -> bool:
-        return any(list_offices(street, [each]) for street in own[unit.rows[0]] or ())
+        return any(list_offices(street, [each]) for street in own_streets[unit.rows[0]] or ())
 
     def has_usual_name(unit: _Unit, each: Department) -> bool:
-        return not keys[each.code].isdisjoint(usual[unit.rows[0]])
+        # Different numbers mean different units, unless one name has got a new number.
+        if unit.number and each.number:
+            return False
+        return not department_keys[each.code].isdisjoint(unit_keys[unit.rows[0]])
 
-    free = {code: each for code, each in known.departments.items() if code not in (_SANDBOX, *chosen)}
-    own = {unit.rows[0]: list_own_streets(unit.name, known.streets) for unit in units}
-    usual = {
+    unmatched = {code: each for code, each in known.departments.items() if code not in (_SANDBOX, *chosen)}
+    own_streets = {unit.rows[0]: list_own_streets(unit.name, known.streets) for unit in units}
+    unit_keys = {
         unit.rows[0]: {
             make_name_key(name, known.district_name) for name in ([unit.name] if unit.street else unit.names)
         }
         for unit in units
     }
-    keys = {
+    department_keys = {
         code: {make_name_key(name, known.district_name) for name in (each.name_zh, *list_former_names(each))}
-        for code, each in free.items()
+        for code, each in unmatched.items()
     }
     found = _match_chosen(units, known, chosen)
     for test in (_has_number, has_name, has_street, has_usual_name):
         for at, unit in enumerate(units):
             if at in found:
                 continue
-            # Different numbers mean different units, unless one name has got a new number.
-            fitting = [
-                each
-                for each in free.values()
-                if (test is not has_usual_name or not (unit.number and each.number)) and test(unit, each)
-            ]
+            fitting = [each for each in unmatched.values() if test(unit, each)]
             if len(fitting) == 1 or (fitting and test is not has_usual_name):
-                found[at] = free.pop(fitting[0].code)
+                found[at] = unmatched.pop(fitting[0].code)
     return found
 
 

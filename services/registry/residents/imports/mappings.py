@@ -34,12 +34,12 @@ def save_column_mapping(
     Two swapped columns are not remembered, since they are a mistake in one file. Neither is a mapping that a
     program has sent.
     """
-    overrides = {
-        field: heading
-        for field, heading in match.overrides.items()
-        if (usual := match.layout.find_column(heading)) in {None, field}
-        or not match.overrides.get(usual or "")
-    }
+    overrides = {}
+    for field, heading in match.overrides.items():
+        usual_field = match.layout.find_column(heading)
+        is_swapped = usual_field is not None and usual_field != field and match.overrides.get(usual_field)
+        if not is_swapped:
+            overrides[field] = heading
     if choice.ask and overrides and not any(_PERSONAL.search(each.heading) for each in match.heading.columns):
         columns = msgspec.json.encode(overrides).decode()
         form = compute_form_key(match.heading)

@@ -74,11 +74,8 @@ def find_stand_in_birthdays(lines: Sequence[Line]) -> set[date]:
     """Return the placeholder birthdays: each 1 January that too many rows without an id number have."""
     days = Counter(_read_birthday(line) for line in lines if "id_number" not in line.cells)
     many = max(_MANY, len(lines) // _ONE_IN)
-    return {
-        day
-        for day, count in days.items()
-        if day and (day.month, day.day) == (1, 1) and count >= (_MANY_AT_EPOCH if day == _EPOCH else many)
-    }
+    new_years_days = (day for day in days if day and (day.month, day.day) == (1, 1))
+    return {day for day in new_years_days if days[day] >= (_MANY_AT_EPOCH if day == _EPOCH else many)}
 
 
 def question_identities(

@@ -23,7 +23,7 @@ from services.registry.places.organisation.errors import ReferenceDataError
 from services.registry.places.reference.category_sheets import replacing
 from services.registry.places.reference.category_sheets.leads import find_leads
 from services.registry.places.reference.category_sheets.numbering import assign_codes
-from services.registry.places.reference.category_sheets.proposals import Proposal, Proposer, Setting
+from services.registry.places.reference.category_sheets.proposals import Proposal, Proposer, SheetContext
 from services.registry.places.reference.category_sheets.reading import Entry, read_entries
 from services.registry.places.reference.errors import InvalidRows
 from services.registry.places.standard_categories import load_standard_categories
@@ -66,7 +66,9 @@ def plan_sheet(
     standard = load_standard_categories()
     models = {code: each for code, each in standard.items() if not each.is_group}
     may_lead = {each.code for each in departments if not each.removed and not each.is_local}
-    proposer = Proposer(Setting(on, known, models, may_lead, leads, replacing.list_choices(choices, models)))
+    proposer = Proposer(
+        SheetContext(on, known, models, may_lead, leads, replacing.list_choices(choices, models))
+    )
     proposals = {each.code: proposer.propose(each) for each in iter_yielding(entries)}
     holders = replacing.choose_holders(proposals, choices.purposes)
     listed = {code: replacing.give_purposes(each, holders, standard) for code, each in proposals.items()}

@@ -42,11 +42,12 @@ _USUAL = {
 }
 
 
-class Setting(NamedTuple):
-    """What a sheet is read against.
+class SheetContext(NamedTuple):
+    """The existing data and the user's choices that are needed to interpret a sheet of categories.
 
-    `standard` has the standard categories without their groups. `departments` are the codes of those that
-    may lead. `leads` has such a code, or the street office, for each entry whose lead is stated.
+    `standard` has the standard categories without their groups. `departments` are the codes of the
+    departments that may lead. `leads` maps each entry that names its lead to such a code, or to the street
+    office.
     """
 
     on: date
@@ -72,13 +73,13 @@ class Proposal(NamedTuple):
 class Proposer:
     """Proposes the categories for the entries of one sheet."""
 
-    def __init__(self, setting: Setting) -> None:
-        self._setting = setting
+    def __init__(self, context: SheetContext) -> None:
+        self._context = context
 
     def propose(self, entry: Entry) -> Proposal:
         """Return an entry's category. One that is on record keeps what it has. Raises: ReferenceDataError."""
-        on = self._setting.on
-        before = self._setting.known.get(entry.code)
+        on = self._context.on
+        before = self._context.known.get(entry.code)
         name = self._choose_name(entry, before)
         parent = entry.parent.code if entry.parent else None
         if before is not None and _is_same(entry, name, before):
@@ -104,7 +105,7 @@ class Proposer:
         return Proposal(category, is_new, tuple(each for each in _FIELDS if each not in closed), tuple(given))
 
     def _choose_name(self, entry: Entry, before: Category | None) -> str:
-        chosen = self._setting.choices.get(entry.code, CategoryChoice()).name_zh
+        chosen = self._context.choices.get(entry.code, CategoryChoice()).name_zh
         return next(
             (each for each in (chosen, before and before.name_zh) if each and each in entry.names), entry.name
         )
@@ -114,7 +115,7 @@ class Proposer:
         found: dict[str, Any] = {}
         for each in entry.path:
             kind, urgency, limit = each.stated[:3]
-            cells = {"kind": kind, "urgency": urgency, "limit": limit, "lead": self._setting.leads.get(each)}
+            cells = {"kind": kind, "urgency": urgency, "limit": limit, "lead": self._context.leads.get(each)}
             found |= {name: value for name, value in cells.items() if value}
         return found
 
@@ -122,9 +123,9 @@ class Proposer:
         """Return what was chosen for the entry, else for its nearest group. Raises: ReferenceDataError."""
         found: dict[str, Any] = {}
         for each in entry.path:
-            choice = asdict(self._setting.choices.get(each.code, CategoryChoice()))
+            choice = asdict(self._context.choices.get(each.code, CategoryChoice()))
             found |= {name: value for name, value in choice.items() if value is not None}
-        if found.get("resembles") and found["resembles"] not in self._setting.standard:
+        if found.get("resembles") and found["resembles"] not in self._context.standard:
             raise ReferenceDataError(entry.name, "unknown_standard")
         if "limit" in found:
             found["limit"] = parse_limit(found["limit"])
@@ -136,15 +137,15 @@ class Proposer:
         """Return the task of the chosen standard category as the district has it, or else the usual one."""
         if like is None or like.traits.procedure is not procedure:
             return _USUAL[procedure]
-        own = (each for each in self._setting.known.values() if each.traits.resembles == like.code)
+        own = (each for each in self._context.known.values() if each.traits.resembles == like.code)
         like = next((each for each in own if each.code.endswith(like.code)), like)
-        lead = like.department if like.department in self._setting.departments else GUIDANCE_CENTRE
+        lead = like.department if like.department in self._context.departments else GUIDANCE_CENTRE
         return Task(like.kind, like.urgency, like.limit, lead)
 
     def _fill(self, entry: Entry, category: Category, given: Mapping[str, Any]) -> Category:
         """Return a category with its task and traits; `given` is what the sheet or the operator says."""
         old, is_fresh = category.traits, category.is_group
-        like = self._setting.standard.get(given.get("resembles", old.resembles) or "")
+        like = self._context.standard.get(given.get("resembles", old.resembles) or "")
         procedure = names.guess_procedure(_list_names(entry)) if is_fresh else old.procedure
         # A complaint about staff stays one whatever it resembles, unless a procedure is chosen.
         if like and like.code != old.resembles and procedure is not Procedure.COMPLAINT:

@@ -82,12 +82,12 @@ def _find_similar_estates(directory: Directory, new: set[str], homes: Counter[st
             key,
             *_iter_deletions(key),
             *_iter_prefixes_and_suffixes(key),
-            *_iter_wildcard_forms(key, telling_as=_PLAIN),
+            *_iter_wildcard_forms(key, for_distinguishing=_PLAIN),
         )
         other = next((seen[each] for each in forms if each in seen), None)
         if other is not None and estate not in on_record:
             similar[estate] = other
-        for each in (key, *_iter_deletions(key), *_iter_wildcard_forms(key, telling_as=_ANY)):
+        for each in (key, *_iter_deletions(key), *_iter_wildcard_forms(key, for_distinguishing=_ANY)):
             seen.setdefault(each, names[estate])
     return {code: similar[estate] for code, estate in estates.items() if estate in similar}
 
@@ -101,7 +101,7 @@ def _iter_deletions(key: str) -> Iterator[str]:
         yield from (key[:at] + key[at + 1 :] for at, char in enumerate(key) if char not in _DISTINGUISHING)
 
 
-def _iter_wildcard_forms(key: str, *, telling_as: str) -> Iterator[str]:
+def _iter_wildcard_forms(key: str, *, for_distinguishing: str) -> Iterator[str]:
     """Yield a name with each character replaced by a wildcard in turn, so that 静湖 matches 镜湖.
 
     Some characters distinguish different estates. Such a character gets one wildcard when a name is
@@ -109,7 +109,7 @@ def _iter_wildcard_forms(key: str, *, telling_as: str) -> Iterator[str]:
     """
     if len(key) >= _MIN_NAME_LENGTH:
         for at, char in enumerate(key):
-            wildcards = (telling_as,) if char in _DISTINGUISHING else (_ANY, _PLAIN)
+            wildcards = (for_distinguishing,) if char in _DISTINGUISHING else (_ANY, _PLAIN)
             yield from (key[:at] + each + key[at + 1 :] for each in wildcards)
 
 

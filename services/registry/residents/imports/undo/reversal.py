@@ -26,7 +26,8 @@ _GROUPS = (
 class Standing(NamedTuple):
     """A person as they are today, with their latest residence and what has happened since the import.
 
-    `use` says why a person whom the import added cannot be removed, and `home_use` why a residence must stay.
+    `use` is the reason why undoing the import cannot remove the person, if there is one. `home_use` is the
+    same for their residence.
     """
 
     person: Person
