@@ -9,7 +9,7 @@ export interface Change {
   decision_id?: string
 }
 
-/** What neither a case nor a decision changes, and what its page polls. */
+/** Routes that no live change reloads: cases and decisions do not affect them, or their pages poll them. */
 const INDEPENDENT = [
   '/automatic-dispatch',
   '/catalogue',
@@ -35,17 +35,17 @@ const INDEPENDENT = [
 ]
 const DECISIONS = /^\/(assemblies|consultations|elections|hearings|topics|votes|me\/(elections|votes))\b/
 /**
- * Matches the address of a single case or order, or of a part of one, and captures its id. No event names an order's
- * notes, so they count as a list.
+ * Matches the address of a single case or order, or of a part of one, and captures its id. An order's notes do not
+ * match: no event is sent for them, so they are reloaded like a list.
  */
 const RECORD = /^\/(?:cases|nearby|orders|department\/orders(?!.*\/notes))\/([\da-f-]{36})/
 const IDS = /[\da-f]{8}-[\da-f-]{27}/g
 
-const recordOf = ({ address }: OpenQuery): string | undefined => RECORD.exec(address())?.[1]
+const recordIdOf = ({ address }: OpenQuery): string | undefined => RECORD.exec(address())?.[1]
 
 /**
- * Return the queries to read again: those that mention a changed id, all parts of a case or an order of which one part
- * does, and the lists that what has changed may have entered. An unknown address counts as such a list.
+ * Return the queries to reload: those that mention a changed id, the other queries about the same case or order, and
+ * every list that could have gained a row. An unknown address is treated as such a list.
  */
 export function findOutdated(queries: readonly OpenQuery[], changes: readonly Change[]): readonly OpenQuery[] {
   if (changes.some(each => !each.case_id && !each.decision_id)) return queries
@@ -53,12 +53,12 @@ export function findOutdated(queries: readonly OpenQuery[], changes: readonly Ch
   const mentioning = queries.filter(({ address, data }) =>
     `${address()} ${JSON.stringify(data.value)}`.match(IDS)?.some(id => ids.has(id)),
   )
-  const records = new Set(mentioning.map(recordOf))
+  const changedRecordIds = new Set(mentioning.map(recordIdOf))
   const hasDecision = changes.some(each => each.decision_id)
   return queries.filter(query => {
-    const mayRecover = query.error.value && !isFinalRefusal(query.error.value)
-    if (mentioning.includes(query) || mayRecover) return true
-    if (recordOf(query)) return records.has(recordOf(query))
+    const hasTemporaryError = query.error.value && !isFinalRefusal(query.error.value)
+    if (mentioning.includes(query) || hasTemporaryError) return true
+    if (recordIdOf(query)) return changedRecordIds.has(recordIdOf(query))
     const path = query.address().split('?')[0]!
     return !INDEPENDENT.includes(path) && (hasDecision || !DECISIONS.test(path))
   })

@@ -5,7 +5,7 @@ import { callerId, isLocked, signedOut } from './call'
 
 export interface Copy<Value> {
   answer: Value
-  /** When it was asked for, by the device's clock. */
+  /** When the request was sent, by the device's clock. */
   at: number
 }
 
@@ -36,7 +36,7 @@ export const dropCopy = (address: string): Promise<void> => saveLocal(storageKey
 export const cachedAddressesUnder = async (prefix: string): Promise<string[]> =>
   (await localKeys(storageKey(prefix))).map(name => name.slice(storageKey('').length))
 
-/** Delete everybody's copies that have expired, and every `answer`: earlier releases stored private ones too. */
+/** Delete all users' expired copies, and all keys with the old prefix `answer`, which may hold private data. */
 export async function eraseExpiredCopies(): Promise<void> {
   const expired = await localKeys('answer ')
   for (const name of await localKeys('copy '))

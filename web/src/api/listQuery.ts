@@ -41,9 +41,8 @@ async function joinPages<Page>(address: string): Promise<Page> {
   let all: Paged | undefined
   do {
     const limit = Math.min(Number(count) - (all?.items.length ?? 0), MAX_PAGE_SIZE)
-    const page: Paged = await readPage(
-      `${list}limit=${limit}${all ? `&cursor=${encodeURIComponent(all.next_cursor!)}` : ''}`,
-    )
+    const cursor: string = all ? `&cursor=${encodeURIComponent(all.next_cursor!)}` : ''
+    const page = await readPage(`${list}limit=${limit}${cursor}`)
     all = { ...page, items: [...(all?.items ?? []), ...page.items], names: { ...all?.names, ...page.names } }
   } while (all.next_cursor && all.items.length < Number(count))
   return all as Page

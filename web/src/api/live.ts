@@ -30,7 +30,7 @@ let backoff = 1
 let notifyReconnected: (() => void) | undefined
 let overviewListener: ((event: MessageEvent<string>) => void) | null = null
 
-/** Read again what a change names, once events pause or at the latest after the throttle's interval. */
+/** Schedule a reload of the queries that a change affects. It is debounced, but runs within the throttle's interval. */
 function scheduleRefresh(change: Change = {}): void {
   changes.set(change, Date.now())
   clearTimeout(debounceTimer)
@@ -42,7 +42,7 @@ function scheduleRefresh(change: Change = {}): void {
   )
 }
 
-/** Read what the changes name, and forget those that arrived by `settledAt`. */
+/** Reload the queries that the pending changes affect, and drop the changes that arrived by `settledAt`. */
 function refresh(settledAt: number): void {
   clearTimeout(throttleTimer)
   throttleTimer = undefined

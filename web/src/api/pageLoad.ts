@@ -24,14 +24,14 @@ export function trackAsBlocking<Value>(request: Promise<Value>): Promise<Value> 
 
 const earlyRequests = new Map<string, Promise<unknown>>()
 
-/** Ask for public data before the page that shows it has loaded. The page's query takes the answer. */
+/** Start a request for public data before its page's scripts have loaded. The page's query reuses the response. */
 export function requestEarly(address: Target<'get'>): void {
   const request = call(address)
   request.catch(() => {})
   earlyRequests.set(address, request)
 }
 
-/** Return the answer to an early request, once, or else ask now. */
+/** GET an address. If `requestEarly` has already requested it, the first call reuses that response. */
 export function load<Value>(address: string): Promise<Value> {
   const early = earlyRequests.get(address) as Promise<Value> | undefined
   earlyRequests.delete(address)

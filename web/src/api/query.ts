@@ -9,7 +9,7 @@ export interface Query<Value> {
   /** Replace the data, for example with the response to a command. */
   set(data: Value): void
   data: ShallowRef<Value | null>
-  /** When the data was asked for; 0 until it has come. */
+  /** When the request for the data was sent; 0 while there is no data. */
   at: ShallowRef<number>
   /** The error of the last request, if it failed. */
   error: ShallowRef<Error | null>
@@ -51,12 +51,12 @@ export function refreshTogether(queries: Iterable<OpenQuery>): void {
   for (const { read } of queries) void read(shared)
 }
 
-let requestsOfMoment: SharedRequests = new Map()
+let requestsOfTick: SharedRequests = new Map()
 
-/** Return the requests of queries that open together, such as those of a form's three household pickers. */
-function shareForMoment(): SharedRequests {
-  queueMicrotask(() => (requestsOfMoment = new Map()))
-  return requestsOfMoment
+/** Return the requests shared by queries that open in the same tick, such as a form's three household pickers. */
+function getRequestsOfTick(): SharedRequests {
+  queueMicrotask(() => (requestsOfTick = new Map()))
+  return requestsOfTick
 }
 
 /** Reload all data of the current page. */
@@ -95,13 +95,19 @@ export function useCustomQuery<Address extends string, Value>(
 
   /** Show the cached copy, unless this address already has data. */
   async function showCachedCopy(current: string, cause: Error): Promise<void> {
-    const isAnswered = (): boolean =>
-      withoutLimit(shownAddress) === withoutLimit(current) && !isExpired({ at: at.value })
-    const copy = isAnswered() ? undefined : await loadCopy<Value>(current)
+    const hasData = (): boolean => withoutLimit(shownAddress) === withoutLimit(current) && !isExpired({ at: at.value })
+    const copy = hasData() ? undefined : await loadCopy<Value>(current)
     const shouldKeepWaiting = !copy && cause === SLOW_NETWORK
-    if (current !== address() || isAnswered() || shouldKeepWaiting) return
+    if (current !== address() || hasData() || shouldKeepWaiting) return
     show(current, copy)
     error.value = cause
+  }
+
+  /** Start a request, or join one for the same address. Only plain GETs are shared. */
+  function request(current: Address, shared?: SharedRequests): Promise<Value> {
+    if (ask !== load || !shared) return ask(current)
+    if (!shared.has(current)) shared.set(current, ask(current))
+    return shared.get(current) as Promise<Value>
   }
 
   async function read(shared?: SharedRequests): Promise<void> {
@@ -112,9 +118,8 @@ export function useCustomQuery<Address extends string, Value>(
     const askedAt = Date.now()
     const slowTimer = setTimeout(() => showCachedCopy(current, SLOW_NETWORK), COPY_AFTER_MS)
     try {
-      const request = (ask === load && (shared?.get(current) as Promise<Value>)) || ask(current)
-      if (ask === load) shared?.set(current, request)
-      const result = await (canWait ? request : trackAsBlocking(request)).finally(() => clearTimeout(slowTimer))
+      const response = request(current, shared)
+      const result = await (canWait ? response : trackAsBlocking(response)).finally(() => clearTimeout(slowTimer))
       if (current !== address() || requestId < lastResponseId) return
       lastResponseId = requestId
       set(result)
@@ -135,11 +140,14 @@ export function useCustomQuery<Address extends string, Value>(
   const refresh = () => read()
   const open = { address, data, error, read }
   if (!skipRefreshAll) openQueries.add(open)
-  else watch(isLocked, hasLocked => !hasLocked && error.value && void refresh())
+  else
+    watch(isLocked, locked => {
+      if (!locked && error.value) void refresh()
+    })
   onScopeDispose(() => {
     isDisposed = true
     openQueries.delete(open)
   })
-  watch(address, () => void read(shareForMoment()), { immediate: true })
+  watch(address, () => void read(getRequestsOfTick()), { immediate: true })
   return { data, at, error, refresh, set }
 }

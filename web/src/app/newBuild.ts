@@ -1,9 +1,9 @@
-// Notices that the server has another build, whose API this page may not fit.
+// Detects that the server has been upgraded, since this page may not work with its new API.
 import { markOutdated } from '../router/router'
 
 const INTERVAL_MS = 60_000
 
-/** The folder of the assets is named by the whole build, so this very file is gone after any upgrade. */
+/** Check whether this script is still on the server. The assets' folder has another name in each build. */
 export async function checkBuild(): Promise<void> {
   if (document.hidden) return
   // The query takes the request past the service worker's cache; a 404 makes the worker fetch the new page.

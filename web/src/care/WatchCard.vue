@@ -25,7 +25,7 @@ const {
 } = defineProps<{
   agreement: WatchView
   caseId?: string | null | undefined
-  /** When `agreement` was asked for. */
+  /** When the request that loaded `agreement` was sent. */
   askedAt?: number | undefined
 }>()
 const emit = defineEmits<{ changed: [] }>()

@@ -66,7 +66,7 @@ const isSettled = ref(false)
 const settleTimer = setTimeout(() => (isSettled.value = true), SETTLE_MS)
 onScopeDispose(() => clearTimeout(settleTimer))
 
-/** The report has a title, or begins with a greeting. */
+/** Whether the heading is not the start of the text: the report has a title, or begins with a greeting. */
 const hasOwnHeading = computed(() => !!props.view?.excerpt && !props.view.text.startsWith(props.view.excerpt))
 const isTooLongForHeading = computed(
   () =>

@@ -43,11 +43,11 @@ function describeTicket(ticket: NonNullable<CaseView['city_ticket']>): string {
 }
 
 const isIncident = () => props.view?.incident_id === props.subject.case_id
-const awaitsFoundPlace = () => props.subject.grid === UNKNOWN_PLACE && !!props.view?.mention && !props.view.address
-/** An incident's card shows its area, and the field of the place shows one that the words name. */
-const hasPlace = computed(() => !isIncident() && !awaitsFoundPlace())
+const hasOnlySuggestedPlace = () => props.subject.grid === UNKNOWN_PLACE && !!props.view?.mention && !props.view.address
+/** Whether to list the place here. An incident's area and a place suggested by the text are shown elsewhere. */
+const hasPlace = computed(() => !isIncident() && !hasOnlySuggestedPlace())
 
-/** A fact, with a second line of less weight. */
+/** A labelled fact. Lines after the first are shown less prominently. */
 interface Fact {
   name: string
   lines: (string | false | null | undefined)[]
@@ -62,11 +62,12 @@ const facts = computed(() => {
   const anonymityNote = view?.anonymous && (view.confidential ? t.anonymous : t.noContact)
   const ticket = view?.city_ticket
   const source = view ? [ticket?.source || t.channels[view.channel], writtenAt, anonymityNote] : []
-  const withheld = view?.address === null && (hasRole('inspector') || hasRole('archivist')) && t.addressWithheld
-  const named = names.place(subject.grid, at)
-  const place = view?.mention?.code === subject.grid ? t.unconfirmedPlace(named) : named
-  const [grid, address] = hasPlace.value ? [place, view?.address] : []
-  const note = hasPlace.value && withheld
+  const isAddressWithheld = view?.address === null && (hasRole('inspector') || hasRole('archivist'))
+  const placeName = names.place(subject.grid, at)
+  const place = view?.mention?.code === subject.grid ? t.unconfirmedPlace(placeName) : placeName
+  const grid = hasPlace.value && place
+  const address = hasPlace.value && view?.address
+  const note = hasPlace.value && isAddressWithheld && t.addressWithheld
   const all: Fact[] = [
     isInRail
       ? { name: t.place, lines: [address, grid, note], link: address ? props.placeLink : undefined }

@@ -152,12 +152,11 @@ function orderEvents(order: OrderView, names: Names): RawEvent[] {
   const { ending, department, state } = order
   // Skip outgoing redirects: the timeline shows them as the next order's offer.
   const history = order.history?.filter(({ detail }) => !detail.to) ?? []
-  const events = history.map(({ detail: { cause = '', ...detail }, ...entry }) => ({
-    ...entry,
-    step:
-      entry.step === 'pass_down' && !detail.community ? 'take_back' : (TIMELINE_STEP_NAMES[entry.step] ?? entry.step),
-    detail: { ...detail, suspension: cause } as Detail,
-  }))
+  const events = history.map(({ detail: { cause = '', ...detail }, ...entry }) => {
+    const isTakenBack = entry.step === 'pass_down' && !detail.community
+    const step = isTakenBack ? 'take_back' : (TIMELINE_STEP_NAMES[entry.step] ?? entry.step)
+    return { ...entry, step, detail: { ...detail, suspension: cause } as Detail }
+  })
   if (ending) {
     const { at, text, legal_basis: basis, suggested } = ending
     const detail = { text: text ?? '', legal_basis: basis ?? '', suggested: suggested ?? '' }

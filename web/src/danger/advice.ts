@@ -1,4 +1,4 @@
-/** What to do until help comes. Only the server tells which danger a report describes; the phone reads no words. */
+/** Advice on what to do until help comes. The server recognises the kind of danger; the client does not. */
 import type { CaseView } from '../api/types'
 import { words } from '../words/words'
 import { t } from './words'
@@ -6,8 +6,9 @@ import { t } from './words'
 export type DangerKinds = CaseView['danger_kinds']
 type Advice = Partial<Record<NonNullable<DangerKinds>[number], string>>
 
-/** Return a line for each kind of danger; where none is known, those on gas and fire. */
+/** Return one line of advice for each kind of danger, or the advice on gas and fire if the kinds are unknown. */
 export function adviceFor(kinds: DangerKinds): string {
   const advice: Advice = { ...words.firstAdvice, ...t.advice }
-  return (kinds?.flatMap(kind => advice[kind] ?? []) ?? Object.values(words.firstAdvice)).join('\n')
+  const lines = kinds ? kinds.flatMap(kind => advice[kind] ?? []) : Object.values(words.firstAdvice)
+  return lines.join('\n')
 }

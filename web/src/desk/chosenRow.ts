@@ -1,10 +1,15 @@
 import { shallowRef, watch, type ShallowRef } from 'vue'
 
-/** The row that a dialog is about. It follows the list, and stays when it leaves, so that nothing typed is lost. */
+/**
+ * Hold the row that a dialog edits, and update it when the list reloads. If the row leaves the list, its last value is
+ * kept, so that the dialog stays open and nothing typed is lost.
+ */
 export function useChosenRow<Row>(rows: () => readonly Row[] | undefined, id: keyof Row): ShallowRef<Row | undefined> {
   const chosen = shallowRef<Row>()
-  const follow = (listed?: readonly Row[]) =>
-    (chosen.value &&= listed?.find(row => row[id] === chosen.value![id]) ?? chosen.value)
-  watch(rows, follow, { flush: 'sync' })
+  function update(listed?: readonly Row[]): void {
+    const previous = chosen.value
+    if (previous) chosen.value = listed?.find(row => row[id] === previous[id]) ?? previous
+  }
+  watch(rows, update, { flush: 'sync' })
   return chosen
 }

@@ -4,7 +4,9 @@ import { localDay } from '../time/calendar'
 /** A string is always written as text, never as a formula, a number or a date. */
 export type Cell = string | number | null | undefined
 
-const [MIN_WIDTH, MAX_WIDTH, PADDING] = [8, 50, 4]
+const MIN_WIDTH = 8
+const MAX_WIDTH = 50
+const PADDING = 4
 const ROWS_TO_MEASURE = 200
 
 /** A Chinese character is as wide as two Latin letters. */

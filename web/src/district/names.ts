@@ -59,7 +59,7 @@ export const nameOfCode = (code: string | null | undefined): string => {
 export const categoryLabel = (subject: Classified, at?: string | null): string =>
   nameOfCategory(subject, at) || nameOfCode(subject.category)
 
-/** The streets and towns of today. */
+/** The streets and towns that have not been dissolved. */
 export const streets = computed(() => streetPlaces.value.filter(isOffered))
 
 /** Find a street by its code or, as filters may have it, by its name. */

@@ -9,7 +9,7 @@ import { t } from './words'
 
 export const UNKNOWN_PLACE = 'unknown'
 
-/** A path shows the street, so its names need no qualifier. */
+/** All places by code. Qualifiers are removed, because a label names the street anyway. */
 const placesByCode = computed(
   () =>
     new Map(
@@ -38,7 +38,7 @@ export function listPath(code: string | null | undefined): PlaceView[] {
 export const isOnlyGrid = ({ tier, parent }: PlaceView): boolean =>
   tier === 'grid' && gridCounts.value.get(parent) === 1
 
-/** Return a place's label, with the names that it had `at` a time. Villages have namesakes in other towns. */
+/** Return a place's label, with its names at the time `at`. It includes the parent, since village names repeat. */
 export function placeLabel(code: string, at?: string): string {
   if (code === UNKNOWN_PLACE) return t.unknownPlace
   if (code === districtCode.value) return t.wholeDistrict

@@ -8,7 +8,7 @@ export interface FieldProps {
   /** The field's name in the request, so that the server's errors appear under it. */
   name?: string | undefined
   hint?: string | undefined
-  /** Staff see them named under the field. They come with the field's limits. */
+  /** Who will read the text; shown to staff under the field. The generated limits include it. */
   readers?: Readers | undefined
   /** The error of a required field that is left empty, if it needs more than the usual words. */
   missingText?: string | undefined

@@ -1,2 +1,2 @@
-/** Return a text in plain width, and without the invisible marks that come along when it is copied. */
+/** Convert full-width characters to ordinary ones, and remove the invisible characters that pasted text may have. */
 export const foldWidth = (text: string): string => text.replace(/\p{Cf}/gu, '').normalize('NFKC')

@@ -39,7 +39,10 @@ export async function deliver({ key }: Pick<Entry, 'key'>): Promise<void> {
     // The server deletes uploads that stay unused for a week.
     if (code === 'unknown_media' && hasSentFiles) return sendFilesAgain(key)
     if (code === 'guest_file_limit' && (await setFileAside(key, { code, title, detail }))) return deliver({ key })
-    if (code === 'key_reused' && (await (await import('./recovery')).recoverEarlierVersion(key))) return
+    if (code === 'key_reused') {
+      const { recoverEarlierVersion } = await import('./recovery')
+      if (await recoverEarlierVersion(key)) return
+    }
     await store.updateEntry(key, () => ({
       state: 'refused',
       sent: null,
@@ -59,8 +62,8 @@ const appendVersion = (versions: Version[] = [], version: Version): Version[] =>
 ]
 
 /**
- * Return the changes that remove what was written from an entry that has arrived. The phone cannot tell whether a
- * report will turn out to be private, so it keeps the words and pictures of none.
+ * Return the changes that erase the text and pictures of a delivered entry. This applies to every entry, because the
+ * phone cannot know whether a report will turn out to be private.
  */
 export const strippedContent = (entry: Entry): Partial<Entry> => ({
   title: words.entryKinds[entry.kind],
@@ -71,15 +74,16 @@ export const strippedContent = (entry: Entry): Partial<Entry> => ({
   attachments: entry.attachments.map(each => ({ ...each, preview: '', mediaId: null })),
 })
 
-/** No receipt shows what was sent in these. */
+/** The kinds of entry that are about a household. They have no receipt that shows their content. */
 export const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 'update']
-/** The fields, at any depth, that tick off a task of the round until it can be read again. */
+/** The fields (at any depth) that are kept, so that a task of the round shows as done until the round is reloaded. */
 const SETTLING_FIELDS = ['household', 'met', 'keeps', 'office', 'signed', 'details', 'kind']
 
 function keptBody({ kind, body }: Entry): Entry['body'] {
-  // Its result ticks off the target until the list can be read again.
+  // Keep the result, so that the target shows as done until the list is reloaded.
   if (kind === 'canvass') return { ...body, note: '' }
-  return JSON.parse(JSON.stringify(body, HOUSEHOLD_KINDS.includes(kind) ? SETTLING_FIELDS : ['anonymous']))
+  const keptFields = HOUSEHOLD_KINDS.includes(kind) ? SETTLING_FIELDS : ['anonymous']
+  return JSON.parse(JSON.stringify(body, keptFields))
 }
 
 export function toArrivedEntry(entry: Entry, receipt: Receipt | undefined): Entry {
@@ -140,7 +144,7 @@ async function sendFilesAgain(key: string): Promise<void> {
 
 let findPlace: ((entry: Entry) => Promise<void>) | undefined
 
-/** Set what is done with a report without a place, just before it is first sent. */
+/** Register the function that finds a place for a report without one, just before it is first sent. */
 export function setPlaceFinder(finder: typeof findPlace): void {
   findPlace = finder
 }

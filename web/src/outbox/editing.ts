@@ -10,11 +10,11 @@ export async function pauseEntry({ key }: Entry): Promise<boolean> {
   return updated?.state === 'refused'
 }
 
-/** Return an entry's files that are sent separately. They have nowhere to go without it. */
+/** Return the entries that upload an entry's files separately. They cannot be sent without it. */
 export const separateFiles = ({ key }: Entry): Entry[] =>
   entries.value.filter(({ after, kind }) => after === key && kind === 'evidence')
 
-/** Delete an entry with its files. What was to follow it is sent on its own, and is corrected in their shared form. */
+/** Delete an entry with its files. Its follow-up entries become independent, and inherit its form for corrections. */
 export async function discard(entry: Entry): Promise<void> {
   const { key, form } = entry
   for (const each of entries.value.filter(({ after, kind }) => after === key && kind !== 'evidence'))

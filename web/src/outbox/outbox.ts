@@ -291,7 +291,7 @@ async function refresh(): Promise<void> {
   entries.value = stored.map(withShownContent).sort((a, b) => b.keptAt - a.keptAt)
 }
 
-/** Storage loses an entry's content on arrival. The open page keeps it in memory for the receipt, unless it is secret. */
+/** Restore from memory the content that was erased on delivery, so that the receipt can show it unless it is secret. */
 function withShownContent(entry: Entry): Entry {
   const hasReceipt = entry.state === 'arrived' && !entry.body.anonymous && !HOUSEHOLD_KINDS.includes(entry.kind)
   const shown = hasReceipt && entries.value.find(({ key }) => key === entry.key)

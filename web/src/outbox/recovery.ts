@@ -1,4 +1,4 @@
-/** A rare turn of a delivery. It is loaded when the server has just answered, so there is a network. */
+/** Handles a rare delivery conflict. Lazy loading is safe here, because the server has just answered. */
 import { isFinalRefusal } from '../api/call'
 import { uuid } from '../lib/uuid'
 import * as store from '../storage/store'

@@ -1,13 +1,13 @@
-/** What was done on this phone and may be missing from the server's answer that a page shows. */
+/** Finds the outbox entries that the data on a page may not reflect yet. */
 import { computed, inject, type ComputedRef, type InjectionKey, type Ref } from 'vue'
 import { updateEntry, type Entry } from '../storage/store'
 import { HOUSEHOLD_KINDS } from './delivery'
 import { entries } from './outbox'
 
-/** Return the entries that wait, and those that arrived after an answer was asked for. */
+/** Return the entries that are still waiting, or were delivered after the request at `askedAt` was sent. */
 export const unseenSince = (askedAt: number): Entry[] =>
   entries.value.filter(({ state, keptAt, arrivedAt = keptAt }) =>
-    // If the clock was set back, no answer would ever seem newer than the arrival.
+    // Ignore delivery times in the future: after the clock is set back, those entries would stay unseen.
     state === 'arrived' ? askedAt < arrivedAt && arrivedAt <= Date.now() : state === 'waiting',
   )
 
@@ -20,7 +20,7 @@ export async function forgetSettledTasks(roundAskedAt: number): Promise<void> {
       await updateEntry(key, () => ({ body: {} }))
 }
 
-/** A page provides the `at` of the query whose data it hands to its parts. */
+/** When the page's main query was sent. The page provides it to the components that show that data. */
 export const ASKED_AT: InjectionKey<Ref<number>> = Symbol()
 
 /** Return the entries that may be missing from the data that the page has handed to this component. */

@@ -7,7 +7,7 @@ import { nameOf } from '../words/words'
 import { t } from './words'
 
 export interface PlaceListing {
-  /** The place that the words name. */
+  /** The place that was recognised in the report's text. */
   found?: string | undefined
   /** Offers only this place and those in it. */
   within?: string | null | undefined
@@ -23,7 +23,7 @@ export const toPlaceItem = (place: PlaceView): FinderItem => ({
   path: listPath(place.code).flatMap(each => (each.tier === 'street' ? [nameOf(each)] : [])),
 })
 
-/** Return the found place, its namesakes, and its town alone. */
+/** Return the likely choices: the recognised place, other villages with its name, and its town as a whole. */
 function listLikely(found: string | undefined): FinderItem[] {
   const path = listPath(found)
   const [street, village] = ['street', 'community'].map(tier => path.find(each => each.tier === tier))

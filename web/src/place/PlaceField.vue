@@ -13,7 +13,7 @@ const props = defineProps<{
   simple?: boolean
   /** Hides the label, and asks for the address only once a place is known. */
   compact?: boolean
-  /** What to show for the chosen place, if the slot `finder` offers more than buildings and grids. */
+  /** The label of the chosen place. Needed if the slot `finder` offers more than buildings and grids. */
   name?: string
 }>()
 const place = defineModel<Place>({ required: true })

@@ -37,8 +37,9 @@ function findNamedBuilding(draft: PlaceDraft, offered: PlaceView[], named: reado
 }
 
 /**
- * Return what changes in a draft. A scanned, chosen, marked or typed place is the reporter's own, and stays. Their home
- * grid and the phone's position are only defaults: people report from home what they saw elsewhere.
+ * Return the changes that set a draft's place to the building that its text names, or null. A place that the reporter
+ * scanned, chose, marked or typed is kept. Their home grid and the phone's position are replaced, because people report
+ * from home what they saw elsewhere.
  */
 export function buildingChanges(
   draft: PlaceDraft,
@@ -60,7 +61,7 @@ export function gridOfBareNumbers({ point, locatedAt }: PlaceDraft, homeGrid: st
   return here && here !== 'outside' ? gridOf(here) : homeGrid
 }
 
-/** Return the places that the server reads in a draft's words. Throws: Unreachable. */
+/** Return the places that the server recognises in a draft's text. Throws: Unreachable. */
 async function askForNamedPlaces(draft: PlaceDraft): Promise<readonly PlaceView[]> {
   try {
     const hasHome = hasRole('resident') && !account.value?.guest

@@ -56,7 +56,7 @@ function onDrop(event: DragEvent) {
   void queueFiles(event.dataTransfer?.files)
 }
 
-/** A browser knows no type for a file of WPS. */
+/** Return the name of a file's format. An empty type counts as Word, because browsers give WPS files none. */
 const formatName = (type: string): string =>
   /word|wps|works|octet|^$/.test(type) ? t.wordFile : type.split('/').pop()!.toUpperCase()
 const describeFile = ({ type, size }: MediaFile): string => `${formatName(type)} · ${Math.ceil(size / KB)} KB`

@@ -77,7 +77,7 @@ type ViewFields = Pick<
     actions: { step: string; needs?: string[]; most_days?: number | null; working_days?: boolean }[]
   }
 
-/** What a decision is about: the grids of its places, and its topic. Its work goes there. */
+/** The grids and the topic of a decision. They give the default grid of the tasks that follow from it. */
 export interface Concerns {
   grids?: (string | null | undefined)[]
   topic_id?: string | null | undefined

@@ -37,14 +37,14 @@ export function useKeys(shortcuts: MaybeRefOrGetter<readonly Shortcut[]>): void 
 }
 
 /** Return the active shortcut of a key. Throws if there are two, so that neither acts. */
-function ownerOf(key: string): Shortcut | undefined {
-  const [owner, rival] = activeShortcuts.value.filter(({ keys }) => keys.includes(key))
-  if (rival) throw new Error(`Two shortcuts have the key "${key}": ${owner!.name()}, ${rival.name()}`)
-  return owner
+function findShortcut(key: string): Shortcut | undefined {
+  const [shortcut, duplicate] = activeShortcuts.value.filter(({ keys }) => keys.includes(key))
+  if (duplicate) throw new Error(`Two shortcuts have the key "${key}": ${shortcut!.name()}, ${duplicate.name()}`)
+  return shortcut
 }
 
-// Tests see a clash without pressing its key. The timer lets one component hand a key over to another first.
-watch(activeShortcuts, () => setTimeout(() => activeShortcuts.value.flatMap(({ keys }) => keys).forEach(ownerOf)))
+// Report a clash at once, so that tests see it without a key press. The timer lets an old component unmount first.
+watch(activeShortcuts, () => setTimeout(() => activeShortcuts.value.flatMap(({ keys }) => keys).forEach(findShortcut)))
 
 /** Return the key in lower case. With an input method on, `key` is `Process`, so the physical key is used. */
 function pressedKey({ key, code }: KeyboardEvent): string {
@@ -66,7 +66,7 @@ function onKeydown(event: KeyboardEvent): void {
   if (isTyping || isLocked.value) return
   const activatesFocusedControl = ['enter', ' '].includes(pressed) && target.closest('button, a, input, summary')
   if (activatesFocusedControl) return
-  const shortcut = ownerOf(pressed)
+  const shortcut = findShortcut(pressed)
   if (!shortcut) return
   event.preventDefault()
   if (!event.repeat || REPEATING.test(pressed)) shortcut.handler(pressed)

@@ -59,7 +59,7 @@ export const zh = {
   dangerHeard: '您说的情况可能有生命危险，请马上打电话求助，不要等待答复：',
   dangerOpen: '您此前上报的险情还没有结案。如果仍有危险，请马上打电话：',
   dangerUnsent: '还没有送达。如果有人有危险，请直接打电话：',
-  /** For dangers in which a wrong move kills, so it is shown before anybody has read a report. */
+  /** Advice for dangers in which a wrong move can kill. It is shown even while the kind of danger is unknown. */
   firstAdvice: {
     gas_leak: '闻到燃气味：别碰开关和明火，到室外再打电话。',
     fire: '着火了：马上离开，别坐电梯。',

@@ -11,7 +11,8 @@ export const withoutLongNumber = (query: string): string => foldWidth(query).rep
 export function splitNameAndAddress(query: string): { name: string; address?: string } {
   const text = foldWidth(query).trim()
   const [, name, address] = CHINESE_NAME_THEN_ADDRESS.exec(text) ?? NAME_THEN_NUMBER.exec(text) ?? []
-  return name && address && !LONG_NUMBER.test(text) ? { name, address } : { name: query.trim() }
+  if (!name || !address || LONG_NUMBER.test(text)) return { name: query.trim() }
+  return { name, address }
 }
 
 /** Return whether a query is an address alone, such as `11-5-402`. */

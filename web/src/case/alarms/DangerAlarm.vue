@@ -1,24 +1,24 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, inject, ref, shallowReactive, shallowRef, watch } from 'vue'
+import { computed, defineAsyncComponent, inject, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../../api/action'
 import { isFinalRefusal } from '../../api/call'
 import { api } from '../../api/client'
 import { useQuery, refreshAll } from '../../api/query'
 import { url } from '../../api/routes'
 import type { OpenDanger } from '../../api/types'
-import { inOneLanguage } from '../../district/title'
 import { wideScreen } from '../../router/router'
 import { useNow } from '../../time/clock'
-import { formatRelative } from '../../time/format'
-import { byCertainty, certaintyOf } from '../../ui/danger/certainty'
+import { certaintyOf } from '../../ui/danger/certainty'
 import DangerIcon from '../../ui/danger/DangerIcon.vue'
 import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import { usePause } from '../../ui/pause'
 import Sheet from '../../ui/Sheet.vue'
 import { named } from '../../words/words'
-import { cancelDismissal, dismissedVersions, enqueueDecisions } from '../centre/triageDecisions'
+import { cancelDismissal, enqueueDecisions } from '../centre/triageDecisions'
 import RescuerPhone from '../danger/RescuerPhone.vue'
+import { useDangerQueue } from './dangerQueue'
+import { describeStatus, excerpt, formatOrigin, formatSummary, splitAtTrigger, UNCLASSIFIED_STATES } from './dangerText'
 import { HAS_PAGE_ALARM } from './pageAlarm'
 import RecallQuestion from './RecallQuestion.vue'
 import { t } from './words'
@@ -37,64 +37,21 @@ const DangerGroup = defineAsyncComponent(() => import('./DangerGroup.vue'))
 const CallInDanger = defineAsyncComponent(() => import('../centre/CallInDanger.vue'))
 
 const NOTICE_MS = 15_000
-const EXCERPT_LENGTH = 30
-const UNCLASSIFIED_STATES = ['reported', 'awaiting_reporter']
 
-const isRepeat = !!props.only && inject(HAS_PAGE_ALARM, false)
+const isShownByPage = !!props.only && inject(HAS_PAGE_ALARM, false)
 const dangersQuery = useQuery(() => '/desks/dangers')
-/** By case id, the version that was answered here. Only a newer version raises the alarm again. */
-const answeredVersions = shallowReactive(new Map<string, number>())
-const isUnanswered = ({ case_id: id, version }: OpenDanger): boolean =>
-  version > Math.max(answeredVersions.get(id) ?? 0, dismissedVersions.get(id) ?? 0)
-const isInScope = (danger: OpenDanger): boolean => props.only == null || props.only === danger.case_id
-const unanswered = computed(() =>
-  (dangersQuery.data.value?.items ?? []).filter(each => isUnanswered(each) && isInScope(each)),
-)
-/** Dangers that guests reported beyond the daily limit. They have a list of their own. */
-const overLimitDangers = computed(() => unanswered.value.filter(each => each.beyond_limit && !props.only))
-const openDangers = computed(() =>
-  unanswered.value.filter(each => !overLimitDangers.value.includes(each)).sort(byCertainty),
-)
-const mostCertain = computed(() => openDangers.value.filter(each => !byCertainty(each, openDangers.value[0]!)))
-/** The danger that the dispatcher asked to see. Cleared when the selection changes. */
-const pinnedId = ref('')
-watch(
-  () => props.selectedIds?.join(),
-  () => (pinnedId.value = ''),
-)
-/** The danger on display. A new arrival replaces the one being read only if it is more certain. */
-const current = computed<OpenDanger | undefined>(
-  shown =>
-    openDangers.value.find(each => each.case_id === pinnedId.value) ??
-    mostCertain.value.find(each => props.selectedIds?.includes(each.case_id)) ??
-    mostCertain.value.find(each => each.case_id === shown?.case_id) ??
-    mostCertain.value[0],
-)
-/** Whether the danger on display has pushed aside another, for which the next press may be meant. */
-const hasDisplaced = ref(false)
-watch(
-  () => current.value?.case_id,
-  (id, previousId) => {
-    const previous = openDangers.value.find(each => each.case_id === previousId)
-    hasDisplaced.value = !!previous && id !== pinnedId.value && byCertainty(current.value!, previous) < 0
-  },
-)
-function showNext() {
-  const nextIndex = (openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length
-  pinnedId.value = openDangers.value[nextIndex]!.case_id
-}
-/** The number of the response in which each danger first appeared. An addition can make an old report a new danger. */
-const arrivals = shallowRef(new Map<string, number>())
-let responseCount = 0
-watch(dangersQuery.data, answer => {
-  responseCount += 1
-  arrivals.value = new Map(answer?.items.map(({ case_id: id }) => [id, arrivals.value.get(id) ?? responseCount]))
-})
-const arrivalOrder = (danger: OpenDanger): number => arrivals.value.get(danger.case_id) ?? 0
-const newestFirst = (one: OpenDanger, other: OpenDanger): number =>
-  arrivalOrder(other) - arrivalOrder(one) || Date.parse(other.reported_at) - Date.parse(one.reported_at)
-const certainFirst = (one: OpenDanger, other: OpenDanger): number => byCertainty(one, other) || newestFirst(one, other)
-const others = computed(() => openDangers.value.filter(each => each !== current.value).sort(certainFirst))
+const {
+  answeredVersions,
+  unanswered,
+  overLimitDangers,
+  openDangers,
+  current,
+  others,
+  pinnedId,
+  hasDisplaced,
+  showNext,
+  certainFirst,
+} = useDangerQueue(dangersQuery.data, props)
 const rescueDepartment = ({ moves_to: movesTo, lead }: OpenDanger): string => movesTo ?? lead ?? ''
 const heading = computed(() => {
   if (current.value?.certain === false) return t.possible
@@ -113,8 +70,6 @@ const isOtherCaseSelected = computed(
 /** A dismissal that could be a mistake needs a second press. Confirming a danger never does. */
 const isConfirmingDismissal = ref(false)
 watch([() => current.value?.case_id, () => props.selectedIds?.join()], () => (isConfirmingDismissal.value = false))
-const excerpt = ({ text }: OpenDanger): string =>
-  text.length > EXCERPT_LENGTH ? `${text.slice(0, EXCERPT_LENGTH)}…` : text || t.noWords
 /** Names by code, accumulated across responses because the dialog still lists answered dangers. */
 const names = shallowRef(dangersQuery.data.value?.names)
 watch(dangersQuery.data, answer => (names.value = { ...names.value, ...answer?.names }))
@@ -143,39 +98,8 @@ watch(
 )
 
 const clock = useNow()
-
-const statusText = computed(() => {
-  const { status, state, lead, moves_to: movesTo, confirms_at: at, rescue_id: rescue } = current.value!
-  if (current.value!.lacks_directions) return ''
-  const isDispatched = rescue || !UNCLASSIFIED_STATES.includes(state)
-  if (lead && !movesTo && isDispatched) return t.isWith(nameOf(lead))
-  const secondsLeft = at ? Math.max(0, Math.round((Date.parse(at) - clock.value) / 1000)) : null
-  const dispatchText = lead ? t.goesTo(nameOf(lead)) : t.needsCategory
-  return [
-    status === 'alerted' && t.workerKnows,
-    movesTo ? t.movesTo(nameOf(movesTo)) : dispatchText,
-    secondsLeft !== null && t.confirmsIn(Math.floor(secondsLeft / 60), secondsLeft % 60),
-  ]
-    .filter(Boolean)
-    .join(' ')
-})
-
-/** The report's text, split around the words that triggered the alarm. */
-const highlighted = computed(() => {
-  const text = inOneLanguage(current.value!.text)
-  const match = current.value!.words ?? ''
-  const start = text.indexOf(match)
-  return start < 0 ? { before: text } : { before: text.slice(0, start), match, after: text.slice(start + match.length) }
-})
-
-const joinWithAge = (danger: OpenDanger, ...facts: unknown[]): string =>
-  [...facts, formatRelative(Date.parse(danger.reported_at))].filter(Boolean).join(' · ')
-const listPlaces = ({ unconfirmed_place: unconfirmed, community, grid }: OpenDanger): string[] =>
-  unconfirmed ? [t.unconfirmed(nameOf(unconfirmed))] : [...new Set([nameOf(community), nameOf(grid)])]
-const formatOrigin = (danger: OpenDanger): string =>
-  joinWithAge(danger, danger.number, ...listPlaces(danger), danger.address)
-const formatSummary = (danger: OpenDanger): string =>
-  joinWithAge(danger, excerpt(danger), danger.certain === false && t.possible, danger.rule, listPlaces(danger).pop())
+const statusText = computed(() => describeStatus(current.value!, clock.value, nameOf))
+const highlighted = computed(() => splitAtTrigger(current.value!))
 
 const sending = useAction()
 const isDisabled = computed(() => sending.busy || isPaused.value)
@@ -229,14 +153,12 @@ function sendDismissal(danger: OpenDanger) {
   lastDecision.value = { danger, isConfirmed: false, isCorrection: false }
   emit('answered', caseId)
 }
-// A dismissal that was undone or refused brings its danger back.
-watch(
-  () =>
-    !sending.busy &&
-    !sending.error &&
-    unanswered.value.some(each => each.case_id === lastDecision.value?.danger.case_id),
-  isBack => isBack && (lastDecision.value = undefined),
-)
+// Remove the notice if its danger is back, because the dismissal was undone or refused.
+const isLastDangerBack = (): boolean =>
+  !sending.busy && !sending.error && unanswered.value.some(each => each.case_id === lastDecision.value?.danger.case_id)
+watch(isLastDangerBack, isBack => {
+  if (isBack) lastDecision.value = undefined
+})
 
 function undo() {
   const { danger, isConfirmed } = lastDecision.value!
@@ -260,7 +182,7 @@ function dismiss() {
 const whenReady = (action: () => void) => () => {
   if (current.value && !isDisabled.value) action()
 }
-// No other screen uses these letters, so that no habit answers a danger.
+// No other screen uses these letters, so that nobody answers a danger out of habit.
 if (!props.only) {
   useKeys([
     { keys: ['d'], name: () => t.confirm, handler: whenReady(confirm) },
@@ -270,7 +192,7 @@ if (!props.only) {
 </script>
 
 <template>
-  <div v-if="!isRepeat" class="dangers" :class="{ banner: !only }">
+  <div v-if="!isShownByPage" class="dangers" :class="{ banner: !only }">
     <section
       v-if="current"
       ref="box"
@@ -296,7 +218,7 @@ if (!props.only) {
             <template v-if="!current.text">{{ t.noWords }}</template>
           </p>
           <p class="facts">
-            {{ formatOrigin(current) }} ·
+            {{ formatOrigin(current, nameOf) }} ·
             <a :href="`/cases/${current.case_id}`">{{ t.openCase }}</a>
           </p>
         </template>
@@ -354,7 +276,7 @@ if (!props.only) {
       <p v-for="each in others" :key="each.case_id" class="danger-box" :data-certainty="certaintyOf(each)">
         <span :id="`danger-${each.case_id}`">
           <mark v-if="certainFirst(each, current) < 0">{{ t.newer }}</mark>
-          {{ formatSummary(each) }}
+          {{ formatSummary(each, nameOf) }}
         </span>
         <button
           type="button"

@@ -26,7 +26,7 @@ export interface Decision {
   body: StepBody
   /** By this device's clock. */
   madeAt: number
-  /** It dispatches a danger, so it is sent at once and cannot be undone. */
+  /** True if the decision dispatches a danger. It is then sent at once, and cannot be undone. */
   isUrgent?: boolean
 }
 
@@ -41,7 +41,7 @@ const MAX_IN_FLIGHT = 4
 export const pendingDecisions = shallowReactive(new Map<string, Decision>())
 /** Each case's version after its decision, used to ignore stale lists. */
 export const decidedVersions = shallowReactive(new Map<string, number>())
-/** By case, the version whose danger was dismissed here, unless that was undone or refused. */
+/** Each case's version when its danger was dismissed in this tab. An undo or a refusal removes the entry. */
 export const dismissedVersions = shallowReactive(new Map<string, number>())
 /** Decisions that the server has refused, by case, with its reason. */
 export const refusals = shallowReactive(new Map<string, { decision: Decision; problem: Problem }>())
@@ -78,7 +78,7 @@ function store(decision: Decision): void {
 /** Store decisions, and send each after its undo period. */
 export function enqueueDecisions(decisions: readonly NewDecision[]): void {
   const together = uuid()
-  // An undo that is meant for an urgent decision must not hit the one before it.
+  // Otherwise, trying to undo the urgent decision would undo the previous one.
   if (decisions.some(each => each.isUrgent)) undoable.clear()
   for (const each of decisions) {
     const decision = { ...each, key: uuid(), together, madeAt: Date.now() }
@@ -131,8 +131,8 @@ export function sendDueDecisions(immediately = false): void {
     each => !keysInFlight.has(each.key) && pendingOf(each.caseId)[0] === each,
   )
   for (const each of waiting) {
-    const hasRoom = each.isUrgent || keysInFlight.size < MAX_IN_FLIGHT
-    if (immediately || (dueAt(each) <= now && hasRoom)) void deliver(each)
+    const maySendNow = each.isUrgent || keysInFlight.size < MAX_IN_FLIGHT
+    if (immediately || (dueAt(each) <= now && maySendNow)) void deliver(each)
   }
   const later = waiting.map(dueAt).filter(at => at > now)
   if (later.length) timer = setTimeout(() => sendDueDecisions(), Math.min(...later) - now)
@@ -149,7 +149,7 @@ async function deliver(decision: Decision): Promise<void> {
       keepalive: true,
     })
     if (isDismissal(decision)) {
-      // The report still waits, and may have been decided meanwhile.
+      // A dismissal raises the case's version, so later decisions that are queued for the case need the new one.
       for (const each of pendingOf(caseId).filter(each => each !== decision && each.version === version))
         store(Object.assign(each, { version: receipt.version }))
       refreshAll()

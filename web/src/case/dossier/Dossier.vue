@@ -15,6 +15,7 @@ const { view, names, lines, orders, deadlines, notes, files, seal, district } = 
 const withheld = view.withheld_parts ?? {}
 const lacksFiles = withheld.report || withheld.later_words || withheld.papers || withheld.result
 const reportedAt = view.reported_at
+const missingScore = withheld.score ? t.withheld : t.noScore
 const facts = [
   [words.number, view.number],
   [t.state, stateName(view)],
@@ -27,7 +28,7 @@ const facts = [
   [caseWords.lead, view.lead && names.department(view.lead, view.updated_at)],
   [t.coHandlers, view.co_handlers.map(code => names.department(code, view.updated_at)).join(' · ')],
   [t.closure, view.closure && !view.score ? caseWords.closures[view.closure] : ''],
-  [t.score, view.score ? formatScore(view.score) : withheld.score ? t.withheld : t.noScore],
+  [t.score, view.score ? formatScore(view.score) : missingScore],
   [t.merged, view.merged?.map(({ number }) => number).join(' · ')],
 ].filter(([, value]) => value)
 </script>

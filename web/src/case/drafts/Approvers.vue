@@ -7,7 +7,7 @@ import { useForm } from '../../forms/form'
 import FormField from '../../forms/FormField.vue'
 import { t } from './words'
 
-// The unit's one setting for reviewing its answers: who approves them.
+// Lets a department or street office choose who approves its answers.
 
 const colleagues = useQuery(() => '/department/colleagues').data
 const saved = useQuery(() => '/department/approvers').data

@@ -19,7 +19,7 @@ import { useCase } from '../view/state'
 import { communityName } from './names'
 import { t } from './words'
 
-/** An answer that has not left its unit. An approver approves it, edits its words, or sends it back. */
+/** A draft answer that is under review in its unit. An approver can approve it, edit it or send it back. */
 const { order, draft } = defineProps<{ order: OrderView; draft: NonNullable<OrderView['draft']> }>()
 
 const { confirmStep } = useCase()

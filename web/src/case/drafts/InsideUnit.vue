@@ -3,7 +3,7 @@ import { defineAsyncComponent } from 'vue'
 import { allows } from '../../api/steps'
 import type { OrderView } from '../../api/types'
 
-/** What happens to an order before its answer leaves the unit: its draft, and who works for a street. */
+/** The steps of an order within its unit: the review of the draft answer, and passing the order to a community. */
 defineProps<{ order: OrderView }>()
 
 const Draft = defineAsyncComponent(() => import('./Draft.vue'))

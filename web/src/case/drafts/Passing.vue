@@ -21,7 +21,7 @@ import { useCase } from '../view/state'
 import { communityName } from './names'
 import { t } from './words'
 
-/** 转派: which community does a street's work. The street passes the order down here, or takes it back. */
+/** 转派: lets a street office pass an order down to one of its communities, or take it back. */
 const { order } = defineProps<{ order: OrderView }>()
 
 const { names, confirmStep } = useCase()

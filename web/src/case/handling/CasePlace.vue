@@ -16,14 +16,14 @@ import { useKeys } from '../../ui/keys'
 import Sheet from '../../ui/Sheet.vue'
 import { t } from './words'
 
-/** The place of a case that is not classified yet or has no grid, with the key that changes it. */
+/** Shows the place of a case that is unclassified or has no grid, and lets staff change it. */
 const { view } = defineProps<{ view: CaseView }>()
 const CasePlaceFinder = preloadComponent(() => import('../../place/CasePlaceFinder.vue'))
 
 const isOpen = ref(false)
 const sending = useAction()
 const shownCode = computed(() => view.mention?.code ?? view.building?.code ?? view.grid)
-/** What was shown before the last change here. */
+/** The place before the last change, for the undo button. */
 const formerCode = shallowRef<string>()
 const isShown = computed(
   () =>
@@ -33,10 +33,11 @@ const isShown = computed(
 )
 const source = computed(() => {
   const { mention, title } = view
-  const isInTitle = mention?.source === 'text' && title && mention.end <= [...view.text.split('\n')[0]!].length
-  // A grid that an earlier release guessed was found nowhere.
-  if (mention?.source === 'address' && !mention.end) return undefined
-  return mention && t.foundIn[isInTitle ? 'title' : mention.source]
+  if (!mention) return undefined
+  // Old cases can have a guessed grid, which has no position in the address.
+  if (mention.source === 'address' && !mention.end) return undefined
+  const isInTitle = mention.source === 'text' && title && mention.end <= [...view.text.split('\n')[0]!].length
+  return t.foundIn[isInTitle ? 'title' : mention.source]
 })
 const within = computed(() => (hasRole('dispatcher') ? null : (view.narrowed_from ?? view.grid)))
 
@@ -44,7 +45,7 @@ function move(code: string, reason: string, undoTo?: string) {
   if (code === shownCode.value && !view.mention) isOpen.value = false
   else
     void sending.run(async () => {
-      // The flat in the former building is no part of the new address.
+      // Clear the address if it names a flat in the former building.
       const building = { building: code, ...(view.household && { address: '' }) }
       const to = findPlace(code)?.tier === 'building' ? building : { grid: code }
       await api.post(url('/cases/{case_id}/place', { case_id: view.case_id }), { ...to, reason })
@@ -52,10 +53,12 @@ function move(code: string, reason: string, undoTo?: string) {
       refreshAll()
     })
 }
-// The dialog holds the keys back until the case is read again, so that none acts on its former version.
+// The dialog blocks shortcuts. Keep it open until the case has reloaded, so that none acts on the old version.
 watch(
   () => view.version,
-  () => (sending.busy || formerCode.value) && (isOpen.value = false),
+  () => {
+    if (sending.busy || formerCode.value) isOpen.value = false
+  },
 )
 
 useKeys(() => (isShown.value ? [{ keys: ['g'], name: () => t.changePlace, handler: () => (isOpen.value = true) }] : []))

@@ -24,7 +24,7 @@ const firstDue = computed(() => {
   const { answer_by: due, accepted_on: accepted, extended_on: extended, extended_days: days = 0 } = petition.value
   return formatFullDate(addDays(due!, extended && extended >= accepted! ? -days : 0))
 })
-/** The request as far as whoever prints may read it. A spoken or withheld one is written in by hand. */
+/** The parts of the request that the user may read. A spoken or withheld request is left blank, to fill in by hand. */
 const request = computed(() => {
   const { text, additions = [], withheld, withheld_parts: parts } = props.caseView
   if (withheld) return []

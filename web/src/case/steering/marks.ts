@@ -9,7 +9,7 @@ export const isOpen = ({ state }: OrderView): boolean => ['offered', 'signed', '
 export const ownDepartment = (): string =>
   hasRole('department') ? (account.value?.department ?? '') : COMMUNITY_DEPARTMENT
 
-/** Return whether the user's community works on an order for its street, and has no part of its own. */
+/** Return whether a street office has passed this order down to the user's community. */
 export const isPassedToUser = ({ passing }: OrderView): boolean => !!passing && !hasRole('department')
 
 /** Return an order's "supervised" and "urged" badges. */

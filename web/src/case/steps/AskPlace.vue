@@ -37,7 +37,7 @@ const queuedAnswers = computed(() =>
 const isAnswered = computed(
   () =>
     queuedAnswers.value.length ||
-    // After a reload, an answer that has arrived has no words.
+    // The outbox erases the text of a delivered answer, so after a reload any such answer counts.
     unseenSince(at.value).some(({ caseId, kind, body }) => caseId === props.of && kind === 'answer' && !body.text) ||
     timeline.value?.entries.some(({ detail }) => isPlaceAnswer(detail.text)),
 )

@@ -20,7 +20,7 @@ const KeptNotice = defineAsyncComponent(() => import('../confidential/KeptNotice
 const Pictures = defineAsyncComponent(() => import('../Pictures.vue'))
 
 const { view, text, placeWords, files, timelineLines, wording, isLead, isPhone, onStepDone } = useCase()
-/** At a desk the title, which is the text's first line, stands in the heading. */
+/** The text to show. At a desk it omits the title (its first line), which is already in the page's heading. */
 const body = computed(() =>
   view.value?.title && !isPhone ? text.value.slice(text.value.indexOf('\n') + 1) : text.value,
 )

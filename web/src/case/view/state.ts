@@ -110,7 +110,7 @@ function createState(props: CaseProps, isPhone: boolean, reword: Reword) {
     subject,
     names,
     text: computed(() => caseTitle(props.view?.text, subject.value)),
-    /** The words that name a place which nobody has accepted yet, as `Highlighted` takes them. */
+    /** The words from which an unconfirmed place was recognised, normalised for `Highlighted`. */
     placeWords: computed(() => {
       const { mention, text = '', title = '', address } = props.view ?? {}
       const source = mention ? ({ text, title, address, home: '' }[mention.source] ?? '') : ''

@@ -50,9 +50,9 @@ const figure = (name: string, label: string, compared = name) => ({
 const writeInsFor = (post: Post | null): TypedWriteIn[] => values.write_ins.filter(each => each.post === post)
 
 const clearFieldErrors = () => (form.fieldErrors = {})
-// A fault of the sums is often corrected in another field than the one that shows it.
+// Clear all errors on any edit: a wrong sum is often corrected in a field other than the one with the error.
 watch([values, files], clearFieldErrors)
-// A colleague's entry or mixing can put right what was refused.
+// The refused totals may become valid once a colleague enters or mixes a box.
 watch([() => props.box.stage, () => props.box.at_most], clearFieldErrors)
 onMounted(() => element.value?.querySelector('input')?.focus())
 
@@ -68,7 +68,7 @@ function removeWriteIn(writeIn: TypedWriteIn): void {
 }
 
 async function enter(): Promise<void> {
-  // What this page knows of the boxes may be seconds old, so only the server refuses for their state.
+  // Check only the sums here. The boxes' state on this page may be stale, so the server checks that.
   const sumFaults = findFaults(values, { parts: parts.value, atMost: Infinity, canMix: false })
   if (Object.keys(sumFaults).length) throw new FieldErrors(sumFaults)
   const evidence: string[] = []

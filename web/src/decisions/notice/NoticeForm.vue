@@ -20,7 +20,7 @@ const props = defineProps<{ vote: VoteView; earliest?: string | null | undefined
 const emit = defineEmits<{ done: [] }>()
 
 const HOURS = { open: '08:00', close: '17:00', onlineEnd: '20:00' }
-/** How many days before the polls online voting begins and ends. Its last evening leaves two full days. */
+/** How many days before polling day online voting begins and ends. Two full days remain after its last evening. */
 const DAYS_AHEAD = { onlineFrom: 5, onlineUntil: 3 }
 const isCorrection = props.vote.state === 'noticed'
 const hasMandates = props.vote.subject !== 'question' && props.vote.roll_kind !== 'representatives'
@@ -49,11 +49,12 @@ function firstMorning(day = localDay()): string {
   return mornings.find(morning => morning > earliestMinute.value)!
 }
 
-/** Return the day of the roll, which in an election is election day, unless that leaves no time to vote online. */
+/** Propose when the polls open: on the roll's date (election day), or later if online voting needs more time. */
 function proposePolls(): string {
   const usual = firstMorning(props.vote.roll?.as_of)
   const daysLater = (days: number): string => firstMorning(addDays(firstMorning().slice(0, 10), days))
-  return values.isOnline && usual < daysLater(DAYS_AHEAD.onlineUntil) ? daysLater(DAYS_AHEAD.onlineFrom) : usual
+  const isTooSoon = values.isOnline && usual < daysLater(DAYS_AHEAD.onlineUntil)
+  return isTooSoon ? daysLater(DAYS_AHEAD.onlineFrom) : usual
 }
 const pollsOpen = withDefault(values, 'pollsOpen', proposePolls)
 const pollingDay = computed(() => (pollsOpen.value || firstMorning()).slice(0, 10))

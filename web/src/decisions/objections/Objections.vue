@@ -33,11 +33,10 @@ const objections = computed<(AnsweredObjection & Partial<ObjectionView>)[]>(() =
     ...each,
   }))
 })
-const mayAnswer = ({ about }: AnsweredObjection): boolean =>
-  allows(props.workflow?.actions, 'answer_objection') &&
-  { committee: hasRole('committee'), electionCommittee: props.presides, district: hasRole('dispatcher') }[
-    answererOf(props.vote, about)
-  ]
+function mayAnswer({ about }: AnsweredObjection): boolean {
+  const userIs = { committee: hasRole('committee'), electionCommittee: props.presides, district: hasRole('dispatcher') }
+  return allows(props.workflow?.actions, 'answer_objection') && userIs[answererOf(props.vote, about)]
+}
 const answeringId = ref('')
 watch(
   () => props.vote.objections.length,

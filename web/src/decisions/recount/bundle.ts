@@ -69,7 +69,7 @@ export interface Bundle {
   outcome: Outcome | ElectionOutcome
   posts?: Record<string, ElectionOutcome>
   boxes?: Subtotal[]
-  /** The number of online ballots that the notice required beside boxes, and how many were destroyed as too few. */
+  /** In a vote with boxes: the fewest online ballots that may be counted, and how many were destroyed as too few. */
   online?: { minimum: number; destroyed: number }
   corrections?: JsonObject[]
   /** The public key that verifies `signature`. */
@@ -146,7 +146,7 @@ export const hasBoxes = (bundle: Bundle): boolean =>
 
 export const subtotalsOf = (bundle: Bundle): Subtotal[] => (isSecondFormat(bundle) ? bundle.boxes! : [])
 
-/** Return how many online ballots were destroyed as too few; 0 if the bundle does not say so properly. */
+/** Return how many online ballots were destroyed as too few; 0 if that number is missing or invalid. */
 export function countDestroyed(bundle: Bundle): number {
   const number = hasBoxes(bundle) ? bundle.online?.destroyed : 0
   return typeof number === 'number' ? Math.max(number, 0) : 0

@@ -10,7 +10,7 @@ import { localDay } from '../../time/calendar'
 import { t } from '../words'
 import { workplaceName, formatPeriod, formatRoles, staff } from './staff'
 
-/** Closes an account and hands its work to a successor, who gets a role or a place only by a tick that names it. */
+/** Closes an account and hands its work to a successor. Passing on its appointments needs an explicit tick. */
 const props = defineProps<{ account: StaffAccount }>()
 const emit = defineEmits<{ done: [] }>()
 
@@ -18,13 +18,13 @@ const form = useForm({ draft: false, initial: { successor: '', appoint: false } 
 const { values } = form
 
 /** Return the leaver's appointments that a colleague lacks, as `take_over` in registry does. */
-function listLacking(colleague: StaffAccount): AppointmentGiven[] {
+function listMissingAppointments(colleague: StaffAccount): AppointmentGiven[] {
   const today = localDay()
-  const covers = (own: AppointmentGiven, left: AppointmentGiven) =>
-    left.roles.every(role => own.roles.includes(role)) &&
-    (['community', 'grid', 'department'] as const).every(place => (own[place] ?? '') === (left[place] ?? '')) &&
-    [today, left.first_day ?? today].some(day => (own.first_day ?? '') <= day) &&
-    (!own.last_day || (!!left.last_day && own.last_day >= left.last_day))
+  const covers = (own: AppointmentGiven, needed: AppointmentGiven) =>
+    needed.roles.every(role => own.roles.includes(role)) &&
+    (['community', 'grid', 'department'] as const).every(place => (own[place] ?? '') === (needed[place] ?? '')) &&
+    [today, needed.first_day ?? today].some(day => (own.first_day ?? '') <= day) &&
+    (!own.last_day || (!!needed.last_day && own.last_day >= needed.last_day))
   return (props.account.appointments as AppointmentGiven[])
     .map(each => ({ ...each, roles: each.roles.filter(role => role !== 'operator' && role !== 'resident') }))
     .filter(each => each.roles.length && (each.last_day ?? today) >= today)
@@ -38,13 +38,16 @@ const possibleSuccessors = computed(() => {
   )
   const worksElsewhere = (colleague: StaffAccount) =>
     colleague.community !== props.account.community || colleague.department !== props.account.department
-  const rank = (colleague: StaffAccount) => (listLacking(colleague).length ? 1 + Number(worksElsewhere(colleague)) : 0)
+  function rank(colleague: StaffAccount): number {
+    if (!listMissingAppointments(colleague).length) return 0
+    return worksElsewhere(colleague) ? 2 : 1
+  }
   return active.sort((a, b) => rank(a) - rank(b))
 })
 
 const appointLabel = computed(() => {
   const chosen = possibleSuccessors.value.find(each => each.account_id === values.successor)
-  const posts = (chosen ? listLacking(chosen) : []).map(each =>
+  const posts = (chosen ? listMissingAppointments(chosen) : []).map(each =>
     [formatRoles(each.roles), workplaceName(each) || t.district, each.last_day && formatPeriod(each)]
       .filter(Boolean)
       .join(' · '),

@@ -45,7 +45,7 @@ async function loadInvitee(requestedToken: string) {
 watch(token, loadInvitee, { immediate: true })
 
 const provider = ref<string | null>(null)
-// Without an answer, the password still works.
+// Ignore a failure: the invitation can still be accepted with a password.
 api.get('/sessions/provider').then(
   ({ name }) => (provider.value = name),
   () => {},

@@ -21,10 +21,10 @@ const query = new URLSearchParams(location.search)
 const authorization = { authorization_code: query.get('code') ?? '', state: query.get('state') ?? '' }
 history.replaceState(null, '', location.pathname)
 
-const left: { account?: string; address: string; invitation?: string } = JSON.parse(
+const beforeRedirect: { account?: string; address: string; invitation?: string } = JSON.parse(
   sessionStorage.leftForProvider ?? '{}',
 )
-const { invitation } = left
+const { invitation } = beforeRedirect
 
 const form = useForm({ draft: false, keepValues: true, initial: { login: '', password: '', code: '' } })
 const { values } = form
@@ -32,7 +32,7 @@ const needsCode = ref(false)
 /** The provider's name for a person whose identity is linked to no account. */
 const unlinked = ref('')
 
-/** The invitation is sent only once the person has seen whose identity it links. */
+/** Return the proof that an account is the user's. It is empty until they have seen which identity will be linked. */
 function proveOwnership() {
   if (!unlinked.value) return {}
   return invitation ? { invitation } : { login: values.login.trim(), password: values.password }
@@ -44,7 +44,7 @@ async function completeSignIn() {
     const { account } = await api.post('/sessions/provider/accept', body)
     sessionStorage.removeItem('leftForProvider')
     await startSession(account)
-    if (left.account === account.account_id) navigate(left.address, 'replaceState')
+    if (beforeRedirect.account === account.account_id) navigate(beforeRedirect.address, 'replaceState')
     else if (path.value === '/signed-in') navigate('/')
   } catch (error) {
     if (!(error instanceof Problem)) throw error

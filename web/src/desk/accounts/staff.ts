@@ -23,21 +23,21 @@ export const departments = shallowRef<DepartmentView[]>([])
 /** Paper invitations yet to be printed. Each lets its holder set a password, so they are kept in memory only. */
 export const unprintedSlips = shallowRef<InvitationSlip[]>([])
 
-/** A slow answer must not replace a later one. */
-let lastAsked = 0
-let lastShown = 0
+/** Requests are numbered, so that a slow response cannot replace a newer one. */
+let lastRequestId = 0
+let lastResponseId = 0
 
 /** Load all staff accounts. A district has a few hundred. */
 export async function loadStaff(): Promise<void> {
-  const asked = ++lastAsked
+  const requestId = ++lastRequestId
   const accounts: StaffAccount[] = []
   for (let cursor: string | null = ''; cursor !== null;) {
     const page: StaffPage = await api.get(url('/accounts', { closed: true, limit: PAGE_SIZE, cursor: cursor || null }))
     accounts.push(...page.items)
     cursor = page.next_cursor
   }
-  if (asked < lastShown) return
-  lastShown = asked
+  if (requestId < lastResponseId) return
+  lastResponseId = requestId
   staff.value = accounts
 }
 

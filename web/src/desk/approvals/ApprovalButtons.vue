@@ -80,7 +80,7 @@ const openFirstAllowed = (...candidates: string[]) => (step.value = candidates.f
 const deny = () => openFirstAllowed('deny_extension', 'deny_suspension')
 const redirect = () => openFirstAllowed('redirect', 'recall')
 
-// The department may replace its request while it is open.
+// The department may change its request while it is on screen. Pause then, so that it is not granted unread.
 const { isPaused, pause } = usePause()
 watch(() => JSON.stringify([order.asked, suggested.value]), pause)
 

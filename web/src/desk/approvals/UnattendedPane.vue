@@ -5,7 +5,7 @@ import { nameOfCode, readNames } from '../../district/names'
 import CasePane from '../queue/CasePane.vue'
 import { t } from './words'
 
-/** An order that its unit cannot see, with what the dispatcher can do about that. */
+/** Shows an order that nobody in its unit can see, and the steps that the dispatcher can take. */
 const { todo } = defineProps<{ todo: Todo }>()
 const emit = defineEmits<{ done: [message: string] }>()
 

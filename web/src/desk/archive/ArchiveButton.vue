@@ -7,7 +7,7 @@ import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import { t } from './words'
 
-/** Archives cases after one question. */
+/** Archives cases after asking once for confirmation. */
 const props = defineProps<{ todos: Todo[] }>()
 const emit = defineEmits<{ done: [message: string] }>()
 
@@ -27,7 +27,9 @@ async function archiveAll() {
   if (refusals.length === count) sending.error = refusal
   else emit('done', `${t.archived(count - refusals.length)} ${refusal}`.trim())
 }
-const archive = () => !sending.busy && confirm(t.reallyArchive(props.todos.length)) && sending.run(archiveAll)
+async function archive() {
+  if (!sending.busy && confirm(t.reallyArchive(props.todos.length))) await sending.run(archiveAll)
+}
 useKeys([{ keys: ['a'], name: () => t.archive(props.todos.length), handler: () => void archive() }])
 </script>
 

@@ -7,8 +7,10 @@ import { t } from './words'
 // Tells the triage desk that automatic dispatch is on, or has stopped by itself.
 
 const { data: setting, refresh } = useQuery(() => '/automatic-dispatch', { canWait: true })
-// No live change says that it has stopped.
-watch(useNow(MINUTE_MS), () => setting.value?.enabled && !document.hidden && void refresh())
+// Poll, because the server sends no event when automatic dispatch stops.
+watch(useNow(MINUTE_MS), () => {
+  if (setting.value?.enabled && !document.hidden) void refresh()
+})
 </script>
 
 <template>

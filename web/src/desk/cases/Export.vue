@@ -37,7 +37,7 @@ async function exportCases(signal: AbortSignal): Promise<string> {
   const job = await pollJob(await read(), read, { isRunning: each => each.state === 'queued', signal })
   if (signal.aborted) return t.stopped
   if (job.state === 'too_large') throw new Error(t.tooMany(job.rows - 1))
-  // The browser fetches a long file by itself, shows the progress, and goes on if the page is left.
+  // Let the browser download the file: it shows progress, and continues if the user leaves the page.
   saveFrom(
     href(url('/exports/{export_id}/file', job, { columns: columns.value } as Query<'/exports/{export_id}/file'>)),
   )

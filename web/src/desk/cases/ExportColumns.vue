@@ -6,7 +6,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { inChinese } from '../../words/words'
 import { t } from './words'
 
-/** Chooses the columns of an export. Until somebody has chosen, it has all. */
+/** Chooses the columns of an export. All are ticked by default. */
 const chosen = defineModel<string[] | undefined>({ required: true })
 const { data, error } = useQuery(() => '/exports/columns')
 const options = computed(() =>

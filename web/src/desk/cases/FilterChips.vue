@@ -16,16 +16,11 @@ const filters = defineModel<TableFilters>({ required: true })
 const chips = computed(() => {
   const { q, step, open, department, archivable, handed_over: handed, figure, group, counts, work } = filters.value
   const { scope = '', community = '', grid = '' } = filters.value
+  const isRestOfUnits = scope === 'unit' && group === '-'
+  const hasGroup = figure && group && group !== '*'
+  const groupName = hasGroup && (isRestOfUnits ? figureWords.rest.department : nameRow(group, scope))
   const figureLabel =
-    figure &&
-    [
-      group &&
-        group !== '*' &&
-        (scope === 'unit' && group === '-' ? figureWords.rest.department : nameRow(group, scope)),
-      figureWords.names[figure as FigureName] ?? t.figure,
-    ]
-      .filter(Boolean)
-      .join(' ')
+    figure && [groupName, figureWords.names[figure as FigureName] ?? t.figure].filter(Boolean).join(' ')
   const all: [label: string | false | 0 | undefined, removal: PartialFilters][] = [
     [q && t.containing(q), WITHOUT_WORDS],
     [step && words.stepOf(step), { step: undefined }],

@@ -76,13 +76,13 @@ const days = computed(() => {
 })
 
 /** An `until` filter is exclusive, while its field shows the last included day. */
-const shift = (name: DayFilter, day: string | undefined, by: number) =>
+const shiftIfUntil = (name: DayFilter, day: string | undefined, by: number) =>
   name.endsWith('until') && Date.parse(day ?? '') ? addDays(day!, by) : day
 
 function setDay(name: DayFilter, event: Event) {
   const day = (event.target as HTMLInputElement).value
   const isYearIncomplete = day && !/^2\d{3}-/.test(day)
-  if (!isYearIncomplete) setFilter(name, shift(name, day, 1))
+  if (!isYearIncomplete) setFilter(name, shiftIfUntil(name, day, 1))
 }
 </script>
 
@@ -123,7 +123,7 @@ function setDay(name: DayFilter, event: Event) {
         v-bind="control"
         class="input"
         type="date"
-        :value="shift(name, filters[name], -1)"
+        :value="shiftIfUntil(name, filters[name], -1)"
         @change="setDay(name, $event)"
       />
     </FormField>

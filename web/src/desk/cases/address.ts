@@ -20,7 +20,7 @@ export interface TableFilters {
   department?: string
   since?: string
   until?: string
-  /** What the city says of a case's ticket. */
+  /** This filter and the next three apply to the case's ticket from the city's hotline. */
   source?: string
   ticket_kind?: string
   received_since?: string

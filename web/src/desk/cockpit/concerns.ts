@@ -86,7 +86,7 @@ export function describeLate(overview: Overview): Concern[] {
   return [{ icon: AlarmClock, tone: 'late', lead, text: '', facts, to: currentCasesUrl({ due: 'late' }) }]
 }
 
-/** Return the categories and communities whose reports have grown beyond chance. */
+/** Return the categories and communities whose reports have grown significantly. */
 export function describeGrowth({ since, until, before, categories, communities }: Bulletin): Concern[] {
   if (!before.results.reported) return []
   return Object.entries({ category: categories, community: communities }).flatMap(([scope, rows]) =>

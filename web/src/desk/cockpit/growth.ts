@@ -5,7 +5,7 @@ import { reloadOnChange } from './following'
 import type { Ranges } from './periods'
 
 const MAX_GROWN = 2
-/** A trend does not change from one case to the next, and a bulletin counts every group of the district. */
+/** The shortest time between reloads. Trends change slowly, and a bulletin is expensive to compute. */
 export const TREND_PAUSE_MS = 60_000
 
 /** Load what has grown most since the period before. */

@@ -27,7 +27,7 @@ function watchOverview(listener: (overview: Overview) => void): () => void {
 /** Load the figures of the reader's area and keep them up to date while the page is open. */
 export function readOverview() {
   const area = ownArea()
-  // The server pushes only the district's overview. A street's or community's is loaded again after a change, like any list.
+  // The server pushes only the district's overview. Others are reloaded after a change, like any list.
   const overviewQuery = useQuery(() => url('/figures/overview', filterByOwnArea()), {
     skipRefreshAll: !area,
   })

@@ -12,7 +12,7 @@ const DAYS = { days7: 7, days30: 30, halfYear: 183 }
 
 /** A period that ends today, and as many days of the period before. */
 export interface Ranges {
-  /** With the days that are still to come. */
+  /** The whole period, including its future days. */
   whole: DateRange
   shown: DateRange
   before: DateRange

@@ -10,7 +10,7 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import { Referred } from '../cockpit/recurring/lazyReferred'
 import Agenda from './Agenda.vue'
-import { describeOwner, hasReplied, isAhead, meetingStatus, wasHeld } from './state'
+import { describeOwner, hasReplied, isUpcoming, meetingStatus, wasHeld } from './state'
 import { t } from './words'
 
 const ActionForm = defineAsyncComponent(() => import('../../steps/ActionForm.vue'))
@@ -155,7 +155,7 @@ function onDone() {
           </button>
         </template>
         <template v-else-if="isChair">
-          <p v-if="isAhead(meeting)" class="soft">{{ t.ahead }}</p>
+          <p v-if="isUpcoming(meeting)" class="soft">{{ t.ahead }}</p>
           <button
             v-else-if="!hasAttendance"
             type="button"

@@ -14,7 +14,7 @@ export const wasHeld = ({ members, items, certified = [] }: MeetingView): boolea
   members != null || items.some(({ outcome }) => outcome) || certified.length > 0
 
 /** Return whether the meeting's day has yet to come, so that nothing can be recorded. */
-export const isAhead = ({ held_on }: MeetingView): boolean => held_on > localDay()
+export const isUpcoming = ({ held_on }: MeetingView): boolean => held_on > localDay()
 
 /** Return who carries out a certified resolution and by when, as far as it names them. */
 export function describeOwner({ lead, due_on }: CertifiedView): string {
@@ -34,7 +34,7 @@ export function describeResolution({ dispute, assignment }: AgendaTask): string 
 export function meetingStatus(meeting: MeetingView): string {
   if (meeting.closed_at) return wasHeld(meeting) ? t.closed : t.calledOff
   if (hasRole('committee')) return hasReplied(meeting) ? '' : t.toReply
-  if (meeting.members == null) return isAhead(meeting) ? '' : t.attendance
+  if (meeting.members == null) return isUpcoming(meeting) ? '' : t.attendance
   return meeting.quorum ? '' : t.noQuorum
 }
 

@@ -22,7 +22,7 @@ import Frame from '../Frame.vue'
 import { loadOverseenElections, type OverseenElection } from './waiting'
 import { t } from './words'
 
-// The district's list of the elections of residents' committees, with what waits for it, and their recalls.
+// Lists the elections and recalls of residents' committees, with the steps that the district has to take.
 
 const Recalls = defineAsyncComponent(() => import('./Recalls.vue'))
 const Recall = defineAsyncComponent(() => import('../decisions/Vote.vue'))

@@ -7,10 +7,10 @@ import KeyCap from '../../ui/KeyCap.vue'
 import { useKeys } from '../../ui/keys'
 import KeyScope from '../../ui/KeyScope.vue'
 import Frame from '../Frame.vue'
-import { useFollowing } from './following'
 import { KINDS, pageOf } from './kinds'
 import LinkPane from './LinkPane.vue'
 import { componentOf } from './panes'
+import { usePaneSwitch } from './paneSwitch'
 import { useInbox, type Notice } from './state'
 import Toast from './Toast.vue'
 import TodoList from './TodoList.vue'
@@ -35,12 +35,12 @@ const pane = computed(() => {
 })
 const isEmpty = computed(() => list.isSettled && !!list.query.data.value && !list.rows.length && !list.hasMore)
 const isAllDone = computed(() => !list.totalOf('all').waiting && !list.missing.length)
-/** The ticked rows then have the keys, not the open one. */
+/** Whether the ticked rows have a bulk action. If so, its shortcuts replace those of the open row. */
 const hasBulkAction = computed(() => inbox.ticks.todos.some(todo => KINDS[todo.kind].bulk))
 
 const detail = ref<HTMLElement>()
-const noteInput = useFollowing(inbox, detail)
-/** The focus follows, so that Enter acts on the matter and not on its row. */
+const onPaneInput = usePaneSwitch(inbox, detail)
+/** Open a row and focus its pane, so that Enter acts on the matter and not on the row. */
 function openRow(key: string) {
   inbox.open(key, wideScreen.matches ? undefined : 'pushState')
   detail.value?.focus({ preventScroll: true })
@@ -60,19 +60,21 @@ const onDone = (message?: string, link?: Notice['link']) => inbox.finish(message
         <template #tools><slot name="tools" /></template>
         <template #mark="{ todo }"><slot name="mark" :todo="todo" /></template>
       </TodoList>
-      <div ref="detail" class="detail" tabindex="-1" @input="noteInput">
+      <div ref="detail" class="detail" tabindex="-1" @input="onPaneInput">
         <template v-if="inbox.current">
           <button type="button" class="button plain back unprinted" @click="inbox.open(undefined)">
             <ChevronLeft />
             {{ t.title }}
           </button>
           <p v-if="inbox.isCurrentGone" class="gone unprinted" role="status">{{ t.gone }}</p>
-          <p v-else-if="inbox.changed" class="gone unprinted" role="status">
-            {{ t.changedTo(t.kinds[inbox.changed.kind].name) }}
-            <button type="button" class="button plain" @click="inbox.follow(false)">{{ t.showChanged }}</button>
+          <p v-else-if="inbox.changedRow" class="gone unprinted" role="status">
+            {{ t.changedTo(t.kinds[inbox.changedRow.kind].name) }}
+            <button type="button" class="button plain" @click="inbox.switchPane({ hasInput: false })">
+              {{ t.showChanged }}
+            </button>
           </p>
           <div class="pane">
-            <KeyScope :off="inbox.isFresh || hasBulkAction">
+            <KeyScope :off="inbox.areKeysPaused || hasBulkAction">
               <slot name="pane">
                 <component :is="pane" :key="inbox.current.key" :todo="inbox.current" @done="onDone" />
               </slot>

@@ -17,15 +17,15 @@ const inbox = useInbox()
 const { list, ticks } = inbox
 
 const groups = computed(() => groupRows(list.rows, list.now))
-/** A group may go on beyond the loaded rows. */
+/** Format the number of rows in a group, which may have more than are loaded. */
 function countOf(group: Group, rows: Todo[]): string {
-  const isCut = list.hasMore && group !== 'danger'
+  const isTruncated = list.hasMore && group !== 'danger'
   const hasOnlyOverdue = !groups.value.some(each => each.group === 'missed')
-  if (isCut && group === 'late' && hasOnlyOverdue)
-    return String(Math.max(rows.length, list.totalOf(inbox.chip).late - lateAbove.value))
-  return isCut ? `${rows.length}+` : String(rows.length)
+  if (isTruncated && group === 'late' && hasOnlyOverdue)
+    return String(Math.max(rows.length, list.totalOf(inbox.chip).late - lateDangerCount.value))
+  return isTruncated ? `${rows.length}+` : String(rows.length)
 }
-const lateAbove = computed(() => list.rows.filter(row => (row.danger || row.resembles_danger) && row.late).length)
+const lateDangerCount = computed(() => list.rows.filter(row => (row.danger || row.resembles_danger) && row.late).length)
 
 function iconOf(todo: Todo) {
   if (todo.kind === 'triage' && todo.also?.includes('unheard')) return Mic

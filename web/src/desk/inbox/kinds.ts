@@ -64,7 +64,7 @@ export interface Kind {
 const casePage = (id: string): string => `/cases/${id}`
 const within = (prefix: string) => (id: string) => prefix + id
 const at = (address: string) => () => address
-/** A street needs no label with its own name in it. */
+/** Return the village that an order was passed to, without the name of its street. */
 const villageOf = ({ passed_to: code }: Todo, names: TodoPage['names']) => named(names, code).replace(/^.* › /, '')
 const incidentPage = within('/desk/incidents#')
 const triageTask: Loader = () => import('../triage/TaskPane.vue')

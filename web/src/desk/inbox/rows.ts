@@ -38,14 +38,15 @@ export const dangerFacts = (todo: Todo) => ({ ...todo, certain: !!todo.certain }
 /** Compare in the order of the groups, then by due time, then the oldest first. */
 export function byUrgency(one: Todo, other: Todo): number {
   const now = readClock()
-  const lateness = (todo: Todo): number => (isLate(todo, now) ? (findDue(todo, now)?.clock ? 1 : 2) : 0)
-  return (
-    (one.danger || other.danger
+  function lateness(todo: Todo): number {
+    if (!isLate(todo, now)) return 0
+    return findDue(todo, now)?.clock ? 1 : 2
+  }
+  const byGroup =
+    one.danger || other.danger
       ? dangersFirst(dangerFacts(one), dangerFacts(other))
-      : Number(!!other.resembles_danger) - Number(!!one.resembles_danger) || lateness(other) - lateness(one)) ||
-    dueMs(one, now) - dueMs(other, now) ||
-    Date.parse(one.since) - Date.parse(other.since)
-  )
+      : Number(!!other.resembles_danger) - Number(!!one.resembles_danger) || lateness(other) - lateness(one)
+  return byGroup || dueMs(one, now) - dueMs(other, now) || Date.parse(one.since) - Date.parse(other.since)
 }
 
 /** Split sorted rows into the groups that have any. */

@@ -36,8 +36,8 @@ function createState(source?: RowSource) {
   let position = 0
   const indexOf = (key: string | undefined): number => list.rows.findIndex(row => row.key === key)
   const isCurrentGone = computed(() => !!current.value && indexOf(current.value.key) < 0)
-  /** The open row as it is listed, while that has another kind than its pane shows. */
-  const changed = computed(() =>
+  /** The open row's latest version, if its kind has changed and its pane has not been switched yet. */
+  const changedRow = computed(() =>
     list.rows.find(row => row.key === current.value?.key && row.kind !== current.value.kind),
   )
   const ticks = useTicks(
@@ -64,8 +64,8 @@ function createState(source?: RowSource) {
   let shownHash = ''
   /** While it is set, only a row of the source opens by itself. */
   const isPaused = ref(false)
-  /** Set for a moment after the pane has changed by itself, since a key may be meant for what it showed before. */
-  const { isPaused: isFresh, pause: markFresh } = usePause()
+  /** Shortcuts pause briefly after the pane changes by itself, since a key press may be meant for its old content. */
+  const { isPaused: areKeysPaused, pause: pauseKeys } = usePause()
 
   function remember(how: 'pushState' | 'replaceState' = 'replaceState'): void {
     if (location.pathname !== ownPath) return
@@ -77,7 +77,7 @@ function createState(source?: RowSource) {
     const index = indexOf(key)
     wanted = undefined
     ownStep.value = undefined
-    isFresh.value = false
+    areKeysPaused.value = false
     isPaused.value = false
     current.value = list.rows[index]
     position = Math.max(0, index)
@@ -107,7 +107,7 @@ function createState(source?: RowSource) {
     const candidates = [...list.rows.slice(position), ...list.rows.slice(0, position).reverse()]
     if (current.value && keys.includes(current.value.key)) {
       open(wideScreen.matches ? candidates.find(row => !finishedKeys.has(row.key))?.key : undefined)
-      markFresh()
+      pauseKeys()
     }
     refreshAll()
   }
@@ -128,17 +128,17 @@ function createState(source?: RowSource) {
     void findOwnPage(place).then(page => wanted === place && location.hash === hash && navigate(page, 'replaceState'))
   }
 
-  /** Show the open row's present kind. If that needs another pane, wait while this one `holdsInput`. */
-  function follow(holdsInput: boolean): void {
-    if (!changed.value) return
-    const [before, after] = [current.value!, changed.value].map(({ kind }) =>
-      kind === source?.kind ? source : KINDS[kind].pane,
-    )
-    if (before !== after && holdsInput) return
-    current.value = changed.value
+  const paneOf = ({ kind }: Todo) => (kind === source?.kind ? source : KINDS[kind].pane)
+
+  /** Show the open row's new kind. Do nothing if that would replace a pane that has unsent input. */
+  function switchPane({ hasInput }: { hasInput: boolean }): void {
+    if (!changedRow.value) return
+    const needsOtherPane = paneOf(current.value!) !== paneOf(changedRow.value)
+    if (needsOtherPane && hasInput) return
+    current.value = changedRow.value
     remember()
-    // Whoever has just taken a step in a pane that stays goes straight on to the next.
-    if (before !== after || !ownStep.value) markFresh()
+    // After the user's own step in the same pane, the next step can follow without a pause.
+    if (needsOtherPane || !ownStep.value) pauseKeys()
   }
 
   /** Bring the open row up to date with the list, or open the one that is due. */
@@ -146,7 +146,7 @@ function createState(source?: RowSource) {
     const index = indexOf(current.value?.key)
     if (index >= 0) {
       position = index
-      if (!changed.value) current.value = list.rows[index]
+      if (!changedRow.value) current.value = list.rows[index]
     }
     if (current.value || !list.isSettled) return
     if (wanted) openWanted(wanted)
@@ -191,10 +191,10 @@ function createState(source?: RowSource) {
     chip: computed({ get: () => chip.value, set: choose }),
     current,
     isCurrentGone,
-    changed,
-    follow,
-    isFresh,
-    markFresh,
+    changedRow,
+    switchPane,
+    areKeysPaused,
+    pauseKeys,
     notice,
     open,
     move,

@@ -10,7 +10,7 @@ import CommunityCounts from './CommunityCounts.vue'
 import ResidentTable from './ResidentTable.vue'
 import { t } from './words'
 
-/** 人数和名单: the service centre's lists of residents, and the numbers that everybody else gets. */
+/** 人数和名单: lists of residents for the service centre. Other roles see only the counts. */
 const community = defineModel<string>('community', { required: true })
 /** If a street is chosen, the numbers are those of all its communities. */
 const street = ref('')

@@ -36,7 +36,7 @@ const newUnits = computed(() => plan.founded.filter(({ code }) => code))
 const isGrid = ({ sort }: { sort: string }) => sort !== COMMUNITY && sort !== OFFICE
 const isAffected = ({ code, parent }: PlaceView) => plan.units.includes(code) || plan.units.includes(parent!)
 const affectedUnits = computed(() => places.filter(({ code }) => plan.units.includes(code)))
-/** Possible destinations: new communities, and those that go on and are affected or in an affected street. */
+/** Possible destinations: new communities, and surviving ones that are in the plan or whose street is. */
 const destinationCommunities = computed(() =>
   [
     ...newUnits.value.filter(({ sort }) => sort === COMMUNITY),

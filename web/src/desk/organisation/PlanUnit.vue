@@ -22,7 +22,7 @@ const props = defineProps<{
 }>()
 const plan = defineModel<PlanFields>({ required: true })
 const childPlaces = (code: string): PlaceView[] => props.places.filter(each => each.parent === code && !isUnit(each))
-/** A community that has a section of its own is decided there. */
+/** This street's communities, except those that have their own section in the plan. */
 const ownCommunities = computed(() =>
   props.places.filter(each => each.parent === props.unit.code && isUnit(each) && !plan.value.units.includes(each.code)),
 )

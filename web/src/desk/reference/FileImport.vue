@@ -53,13 +53,13 @@ const affectedCases = computed(() =>
   (preview.value?.others ?? []).reduce((sum, { kind, code }) => sum + changeImpact(kind, code).cases, 0),
 )
 
-/** The faults of a refused file. A single one is the page's error. */
+/** The errors of a refused file, if there are several. A single error is shown as the page's error instead. */
 const faults = computed(() => {
   const { refusal, more_refusals: more = [] } = job.value ?? {}
   return refusal && more.length ? [refusal, ...more].map(each => each.detail) : []
 })
 
-/** Return a text about the added `places`, and the number of other changes. */
+/** Return `places`, a description of the added places, and `others`, the number of other changes. */
 function summarize({ changed, communities, streets = [], offices = [] }: ReferenceOutcome) {
   const added = communities.filter(each => each.is_new).length
   const grids = communities.reduce((sum, each) => sum + each.grids.length, 0)
@@ -81,11 +81,12 @@ function trackProgress(latest: ReferenceJobView): boolean {
 /** Upload the file with the choices made so far, and wait for the end of its job. */
 async function runJob({ dryRun }: { dryRun: boolean }): Promise<ReferenceJobView> {
   job.value = undefined
+  const fixedContent = props.only !== 'places' && props.only
   const body = buildUpload(source.value!, {
     on: props.only ? undefined : options.on,
     dry_run: dryRun,
     coordinates: options.coordinates,
-    holds: options.holds || (props.only && props.only !== 'places' ? props.only : sheet.value?.holds),
+    holds: options.holds || fixedContent || sheet.value?.holds,
     categories: JSON.stringify(choices.value),
     units: JSON.stringify({ same: sameUnits.value }),
   })
@@ -118,7 +119,7 @@ async function check() {
   preview.value = sheet.value
 }
 
-/** Check another file, sheet or column. The codes may differ then, so the choices about them go. */
+/** Check another file, sheet or column. Its codes may differ, so the choices of categories and units are reset. */
 function chooseSource(chosen: ImportSource) {
   if (chosen.file !== source.value?.file || chosen.sheet !== sheet.value?.match?.sheet) sheet.value = undefined
   if (props.only && chosen.file !== source.value?.file) options.holds = ''

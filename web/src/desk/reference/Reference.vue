@@ -105,8 +105,9 @@ const categoryRows = (listed: Item[], isTree: boolean): Row[] =>
 
 function rowHint(value: Item['value']): string {
   if ('tier' in value) {
-    const above = value.tier === 'grid' ? itemName('place', value.parent!) : !value.qualifier && value.street
-    return [value.number, above].filter(Boolean).join(' · ')
+    const streetName = !value.qualifier && value.street
+    const parentName = value.tier === 'grid' ? itemName('place', value.parent!) : streetName
+    return [value.number, parentName].filter(Boolean).join(' · ')
   }
   return ('former' in value && value.number) || ''
 }

@@ -31,7 +31,7 @@ export const openCases = shallowRef<OpenCases>({ total: 0, categories: {}, grids
 const YEARS_AHEAD = 2
 
 export const itemKey = (kind: string, code: string): string => `${kind}/${code}`
-/** The district, which is no item: it has a page of its own. */
+/** The district. It is not among `items`, because it is edited on its own page. */
 export const district = shallowRef<PlaceView>()
 
 const toItems = (kind: Kind, values: ReferenceRecord[]): Item[] =>

@@ -3,7 +3,7 @@ import { caseTableUrl, type PartialFilters } from '../cases/address'
 import { daysOf } from './figures'
 import type { DateRange } from './period'
 
-/** A number that opens its cases. These are the period's valid ones, unless `filters` name another figure. */
+/** A number that links to the cases behind it: the period's valid cases, unless `filters` name another figure. */
 defineProps<{ days: DateRange; filters?: PartialFilters }>()
 </script>
 

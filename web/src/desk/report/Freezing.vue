@@ -12,14 +12,14 @@ import Tag from '../../ui/Tag.vue'
 import { formatRateWithCounts, nameInBulletin, RATES, REST } from './figures'
 import { t } from './words'
 
-/** Whether a month that has ended is frozen, what has changed since, and who froze it or undid that. */
+/** Freezes or unfreezes a past month's figures. Shows who did so, and what has changed since. */
 const props = defineProps<{ bulletin: Bulletin; refresh: () => Promise<void> }>()
 
 const action = useAction()
 const toggle = (options: { as_before?: true } = {}) =>
   action.run(async () => {
     const { frozen_at: frozenAt, since: month } = props.bulletin
-    // Somebody else may have been quicker, so a refusal too is followed by the present state.
+    // Reload after a refusal too, because somebody else may have changed the state first.
     await api.post(frozenAt ? '/figures/unfreezing' : '/figures/freezing', { month, ...options }).finally(props.refresh)
   })
 

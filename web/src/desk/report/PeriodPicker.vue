@@ -26,7 +26,7 @@ const firstField = ref<HTMLInputElement>()
 watch(
   period,
   ({ since, until }) => {
-    // The 1 of a typed 15 is a date too, and must not jump to its week's Monday.
+    // Leave the field alone during typing: the 1 of 15 is a valid day, and would be replaced by its week's Monday.
     if (document.activeElement !== firstField.value) firstDay.value = since
     lastDay.value = addDays(until, -1)
     isInvalid.value = false

@@ -7,7 +7,7 @@ import Sheet from '../../ui/Sheet.vue'
 import { RATES } from './figures'
 import { t } from './words'
 
-/** The weights of a bulletin, and the way to the district's. */
+/** Shows the weights that a bulletin's scores use, and opens the form that changes them. */
 const props = defineProps<{ bulletin: Bulletin; refresh: () => Promise<void> }>()
 
 const WeightsForm = defineAsyncComponent(() => import('./WeightsForm.vue'))

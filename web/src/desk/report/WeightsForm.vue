@@ -10,7 +10,7 @@ import Listing from '../../ui/Listing.vue'
 import { RATES } from './figures'
 import { t } from './words'
 
-/** Enters, changes or removes the district's weights. A district without any begins with those offered. */
+/** Enters, changes or removes the district's weights. If it has none, the form starts with the suggested ones. */
 const props = defineProps<{ finish: () => Promise<void> }>()
 
 const FULL_SCORE = 100

@@ -7,7 +7,7 @@ const MIN_COUNT_DIFFERENCE = 3
 /** Smaller changes often happen by chance. */
 const MIN_Z_SCORE = 2
 
-/** Return whether a group's number of cases hides how many homes were affected, now or in the period before. */
+/** Return whether a group has notably more affected households than cases, in this period or the previous one. */
 export const isWidespread = (row: GroupVolume): boolean =>
   Math.max(row.households - row.reported, row.households_before - row.reported_before) >= MIN_COUNT_DIFFERENCE
 
@@ -20,6 +20,6 @@ function zScore(row: GroupVolume): number {
   return Math.abs(ofHouseholds) > Math.abs(ofCases) ? ofHouseholds : ofCases
 }
 
-/** Return the groups that have grown beyond chance, the surest first: from 100 to 150 cases counts, from 1 to 3 not. */
+/** Return the groups with significant growth, highest z-score first. From 100 to 150 cases counts; 1 to 3 does not. */
 export const listGrown = (rows: GroupVolume[]): GroupVolume[] =>
   rows.filter(row => zScore(row) >= MIN_Z_SCORE).sort((a, b) => zScore(b) - zScore(a))

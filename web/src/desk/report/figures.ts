@@ -10,7 +10,7 @@ import { t } from './words'
 
 /** The rates by which units are assessed. */
 export const RATES = ['response', 'on_time', 'resolution', 'overall_satisfaction'] as const
-/** The code of the row for what counts for no other. */
+/** The code of the row for cases that belong to no other row. */
 export const REST = '-'
 
 /** Hide the previous answer while another range loads, so that no number appears under the wrong heading. */
@@ -45,6 +45,6 @@ export const readWorkload = (days: () => DateRange) =>
 export const formatRateWithCounts = (share: Share | null): string =>
   share?.denominator ? t.withCounts(formatRate(share), formatFraction(share)) : formatRate(share)
 
-/** Return a row's name. A bulletin has only the Chinese one, which a frozen month keeps after a renaming. */
+/** Return a row's name. In Chinese it comes from the bulletin, so that a frozen month keeps its names. */
 export const nameInBulletin = ({ code, name }: { code: string; name: string }): string =>
   inChinese() ? name : nameOfCode(code)

@@ -43,7 +43,7 @@ export const openGrounds = ({ disputes = [] }: OwnTask): TaskDispute['ground'][]
     ground => !disputes.some(each => each.ground === ground && each.rulings?.length),
   )
 
-/** Return the joint conference that decides, or has decided, the last dispute that stands. */
+/** Return the joint conference to which the last unretracted dispute was referred, if any. */
 export const meetingOf = ({ disputes = [] }: OwnTask): string | null | undefined =>
   disputes.filter(each => !each.retracted_at).pop()?.meeting_id
 
@@ -137,9 +137,10 @@ export function historyOf(task: OwnTask): HistoryLine[] {
     if (retracted_at) lines.push({ at: retracted_at, labels: [community, t.retract] })
     for (const [index, each] of rulings.entries()) {
       const amount = each.ruling === 'funded' ? [`${t.amount} ${formatYuan(each.funding_fen)}`] : []
+      const firstLabel = meeting_id ? t.resolution : t.ruling
       lines.push({
         at: each.at,
-        labels: [index ? t.correct : meeting_id ? t.resolution : t.ruling, t.outcomes[each.ruling], ...amount],
+        labels: [index ? t.correct : firstLabel, t.outcomes[each.ruling], ...amount],
         text: each.reason,
       })
     }

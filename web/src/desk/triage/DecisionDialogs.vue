@@ -18,7 +18,10 @@ import RefusalForm from './RefusalForm.vue'
 import { useTriage } from './state'
 import { t } from './words'
 
-/** The dialogs of a report's decisions. The model names the open one; `leadless` is a category that waits for a lead. */
+/**
+ * The dialogs for deciding on a report. The model is the name of the open dialog. `leadless` is the chosen category,
+ * if the dispatcher still has to choose its lead department.
+ */
 const { leadless } = defineProps<{ view: CaseView | undefined; leadless: string }>()
 const dialog = defineModel<DialogName | null>({ required: true })
 const emit = defineEmits<{ classify: [category: string] }>()

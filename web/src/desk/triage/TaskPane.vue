@@ -48,7 +48,7 @@ const noteSending = () => (sentAt = performance.now())
 watch(
   () => inbox.list.rows.some(row => row.key === todo.key && row.kind === todo.kind),
   isListed => !isListed && performance.now() - sentAt < OWN_CHANGE_MS && emit('done'),
-  // Before the pane follows its row to another kind.
+  // Must run before the inbox switches to the pane of the row's new kind.
   { flush: 'sync' },
 )
 </script>

@@ -34,7 +34,7 @@ watchEffect(() => {
   if (inbox.current?.key !== lastAnsweredDangerId.value || !(queue.isCurrentGone || inbox.isCurrentGone)) return
   lastAnsweredDangerId.value = ''
   queue.open(queue.nextReportId())
-  inbox.markFresh()
+  inbox.pauseKeys()
 })
 </script>
 

@@ -31,10 +31,12 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
       ) ?? []
     )
   })
-  // New words or a transcript can put another category under a digit.
+  // An addition or a transcript can reorder the suggestions, and so change what their number keys do.
   watch(
     [() => report.value?.case_id, () => suggestions.value.map(each => each.category).join()],
-    ([id], [previousId, previousCategories]) => id === previousId && previousCategories && inbox.markFresh(),
+    ([id], [previousId, previousCategories]) => {
+      if (id === previousId && previousCategories) inbox.pauseKeys()
+    },
   )
   const isConfident = computed(() => (suggestions.value[0]?.share ?? 0) >= HIGH_CONFIDENCE)
   const allowsAlone = (step: string): boolean => !queue.ticked.length && !!view() && allows(view()!, step)
@@ -53,7 +55,7 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     if (suggestion) classify(suggestion.category)
   }
 
-  /** The street office that all the reports to be decided can go to. */
+  /** The street office of the selected reports, if they all have the same one. */
   const streetOffice = computed(() => {
     const key = report.value?.street_office
     if (key && decisions.targets.every(each => each.street_office === key))
@@ -61,7 +63,7 @@ export function useChoices(view: () => CaseView | undefined, classify: (category
     return undefined
   })
 
-  /** The first suggestion, if it is likely enough to go to the street office unasked, and that may lead it. */
+  /** The category to use when giving reports to the street office: the top suggestion, if confident and ordinary. */
   const streetCategory = computed(() => {
     const category = categories.value.find(({ code }) => code === suggestions.value[0]?.category)
     const isOrdinary = category?.urgency !== 'U' && ['repair', 'dispute'].includes(category?.procedure ?? 'repair')

@@ -29,7 +29,7 @@ export function useDecisions(inbox: InboxState, queue: Queue) {
 
   const isDanger = (report: TriageItem): boolean =>
     !!report.danger && report.version > (dismissedVersions.get(report.case_id) ?? 0)
-  /** Whether the last decision dispatched a danger, which an undo leaves as it is. */
+  /** Whether the last decision dispatched a danger, which cannot be undone. */
   let hasSentDanger = false
 
   function notify(text: string, mainCaseId?: string): void {
@@ -67,8 +67,8 @@ export function useDecisions(inbox: InboxState, queue: Queue) {
     inbox.ticks.keys.clear()
     lead.value = undefined
     queue.open(nextId)
-    // Quick keys may run on through ordinary reports, whose decisions can be undone.
-    if (leavesCurrent && queue.currentReport?.danger) inbox.markFresh()
+    // Pause the shortcuts only before a danger: decisions on ordinary reports can be undone.
+    if (leavesCurrent && queue.currentReport?.danger) inbox.pauseKeys()
   }
 
   function undoLast(): void {

@@ -4,24 +4,29 @@ import { categories } from '../../session/session'
 import { useKeys } from '../../ui/keys'
 import { useTriage } from './state'
 
-/** 办理方式 of the next classification. Until the dispatcher chooses, it is that of the category. */
+/** 办理方式: whether the next classification asks for a written answer. The category gives the default. */
 export function useHandling(suggested: () => string | undefined) {
   const { decisions } = useTriage()
   const chosen = ref<boolean>()
   /** A danger is never answered in writing. */
   const isOffered = computed(() => decisions.targets.some(report => !report.danger))
+  const isWrittenByDefault = (): boolean =>
+    !!categories.value.find(({ code }) => code === suggested())?.traits?.flags?.includes('written')
   const isWritten = computed({
-    get: () =>
-      chosen.value ?? !!categories.value.find(({ code }) => code === suggested())?.traits?.flags?.includes('written'),
+    get: () => chosen.value ?? isWrittenByDefault(),
     set: written => (chosen.value = written),
   })
   watch(
     () => decisions.targets.map(report => report.case_id),
-    (ids, before) => ids.some(id => before.includes(id)) || (chosen.value = undefined),
+    (ids, before) => {
+      const isNewSelection = !ids.some(id => before.includes(id))
+      if (isNewSelection) chosen.value = undefined
+    },
   )
-  useKeys([
-    { keys: ['b'], name: () => wayWords.handling, handler: () => isOffered.value && (chosen.value = !isWritten.value) },
-  ])
+  function toggle(): void {
+    if (isOffered.value) chosen.value = !isWritten.value
+  }
+  useKeys([{ keys: ['b'], name: () => wayWords.handling, handler: toggle }])
 
   return proxyRefs({ chosen, isOffered, isWritten })
 }

@@ -11,7 +11,7 @@ interface Department {
   number?: string
 }
 
-/** A category that the guidance centre leads leaves the lead to the dispatcher. */
+/** The guidance centre's code. If it is a category's department, the dispatcher chooses the lead. */
 const CENTRE = 'DDC'
 
 /** Return who would lead a report of a category, or nothing if the dispatcher has to say. */

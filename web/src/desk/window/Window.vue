@@ -1,9 +1,7 @@
 <script setup lang="ts">
-import { computed, defineAsyncComponent, nextTick, ref, shallowRef, watch } from 'vue'
-import { errorMessage } from '../../api/action'
+import { computed, defineAsyncComponent, nextTick, ref, watch } from 'vue'
 import { NoteCallerLimits, PhoneNumberLimits, RecordQuestionLimits, ReportCaseLimits } from '../../api/lengths'
 import { useQuery } from '../../api/query'
-import type { PlaceView } from '../../api/types'
 import { t as callWords } from '../../case/calls/words'
 import ComplaintField from '../../case/complaint/ComplaintField.vue'
 import DangerQuestion from '../../case/danger/DangerQuestion.vue'
@@ -20,7 +18,7 @@ import FormField from '../../forms/FormField.vue'
 import TextField from '../../forms/TextField.vue'
 import type { JoiningDraft } from '../../incident/incidents'
 import { filesInProgress } from '../../media/progress'
-import { resolveGrid, gridOf, emptyPlace, findPlace, resolvePoint } from '../../place/place'
+import { emptyPlace, findPlace, resolvePoint } from '../../place/place'
 import PlaceField from '../../place/PlaceField.vue'
 import { consumePrefill, navigateWithPrefill } from '../../place/prefill'
 import { account, hasRole } from '../../session/session'
@@ -31,7 +29,7 @@ import PageLayout from '../../ui/layout/PageLayout.vue'
 import PageSection from '../../ui/layout/PageSection.vue'
 import { likelyCategories } from '../../words/likely'
 import { nameOf, words } from '../../words/words'
-import { caller, findOrCreateCaller, clearCaller, findPhoneOwner, type PhoneOwner } from '../calls/caller'
+import { caller, findOrCreateCaller, clearCaller } from '../calls/caller'
 import Frame from '../Frame.vue'
 import {
   emptyMatter,
@@ -43,6 +41,8 @@ import {
   submitMatter,
   type Visitor,
 } from './matter'
+import { useMatterGrid } from './matterGrid'
+import { usePhoneLookup } from './phoneLookup'
 import { t } from './words'
 
 const SentApplications = defineAsyncComponent(() => import('../../case/application/SentApplications.vue'))
@@ -70,7 +70,7 @@ const form = useForm({ draft: isClerk ? 'window' : 'call', initial: emptyMatter(
 const { values, files } = form
 const homes = isClerk ? useQuery(() => '/round/homes', { skipRefreshAll: true }).data : null
 const codeDeliveryQuery = useQuery(() => '/sessions/code-delivery', { canWait: true })
-const phoneOwner = ref<PhoneOwner>(null)
+const { phoneOwner, lookedUpPhone, onPhoneChange, waitForLookup, clearLookup } = usePhoneLookup(form)
 const questionResults = ref<InstanceType<typeof QuestionResults>>()
 const sendButton = ref<HTMLButtonElement>()
 
@@ -94,23 +94,12 @@ const describePhoneOwner = computed(() =>
 )
 /** Whether the caller is the resident to whom the phone number is registered. */
 const isOwnerCalling = computed(() => showsPhoneField.value && !!registeredOwner.value && !caller.value.isOther)
-const mentionedPlaces = shallowRef<readonly PlaceView[]>([])
-const mentionedGrids = computed(() => [...new Set(mentionedPlaces.value.map(gridOf))])
 const callersGrid = computed(() => {
   if (isAnonymous.value) return null
   const residentsGrid = isOwnerCalling.value ? registeredOwner.value!.grid : null
   return home.value?.grid ?? residentsGrid ?? null
 })
-const chosenArea = computed(() => resolveGrid(values.place) ?? values.place.grid)
-/** The caller's home grid, used unless a place is selected or the text mentions another grid. */
-const fallbackGrid = computed(() => {
-  const isElsewhere = mentionedPlaces.value.length > 0 && !mentionedGrids.value.includes(callersGrid.value)
-  return chosenArea.value || isElsewhere ? null : callersGrid.value
-})
-/** The matter's grid: that of the selected place, else the caller's, else the only one that the text mentions. */
-const grid = computed(
-  () => chosenArea.value ?? fallbackGrid.value ?? (mentionedGrids.value.length === 1 ? mentionedGrids.value[0]! : null),
-)
+const { grid, fallbackGrid, mentionedPlaces, findMentionedPlaces } = useMatterGrid(values, callersGrid)
 const categoryOptions = computed(() => toCategoryItems(selectableCategories.value))
 
 /** Select a household. It also becomes the matter's place, unless the clerk has chosen another. */
@@ -126,7 +115,7 @@ function chooseHome(code: string | null) {
   values.place = { ...emptyPlace(), address: place.address, ...homePlace }
 }
 
-/** A visitor from the register replaces the one in the draft, whose words stay. */
+/** Select a visitor who was chosen in the register. They replace the draft's visitor, but its text is kept. */
 async function chooseVisitor({ household, person, building }: Visitor) {
   await form.loaded
   if (building) values.place = { ...emptyPlace(), address: values.place.address, grid: building }
@@ -138,35 +127,9 @@ async function chooseVisitor({ household, person, building }: Visitor) {
 }
 void chooseVisitor(consumePrefill())
 // The household's address is known only once the homes have loaded.
-watch(home, (chosen, before) => chosen && !before && !values.place.grid && chooseHome(chosen.code))
-
-/** The phone whose earlier calls are shown. */
-const lookedUpPhone = ref('')
-async function lookUpPhone(): Promise<void> {
-  const { phone } = caller.value
-  phoneOwner.value = null
-  lookedUpPhone.value = form.error = ''
-  if (!phone.trim()) return
-  try {
-    const owner = await findPhoneOwner(phone)
-    if (phone !== caller.value.phone) return
-    phoneOwner.value = owner
-    lookedUpPhone.value = phone
-  } catch (error) {
-    if (phone === caller.value.phone) form.error = errorMessage(error)
-  }
-}
-let pendingLookup = lookUpPhone()
-
-/** A mobile number is looked up as soon as it is complete; other numbers when the field loses focus. */
-function onPhoneChange({ type }: Event) {
-  const { phone } = caller.value
-  const isCompleteMobile = /^1\d{10}$/.test(phone.replace(/[\s-]/g, ''))
-  const needsLookup = type === 'input' ? isCompleteMobile : phone !== lookedUpPhone.value
-  if (phone && !needsLookup) return
-  caller.value.isOther = false
-  pendingLookup = lookUpPhone()
-}
+watch(home, (chosen, before) => {
+  if (chosen && !before && !values.place.grid) chooseHome(chosen.code)
+})
 
 const openApplications = () =>
   navigateWithPrefill('/desk/applications', { household: values.household, person: values.person })
@@ -178,13 +141,6 @@ async function getCallerId(): Promise<string | null> {
   const { phone, name, isOther } = caller.value
   if (values.household) return values.person
   return phone.trim() ? findOrCreateCaller(isOther ? null : phoneOwner.value, phone, name.trim(), form.post) : null
-}
-
-/** Find the places in the text. A fast clerk may submit before `PlaceSuggestions` has done so. */
-async function findMentionedPlaces() {
-  const { findPlacesInText } = await import('../../place/placesInText')
-  const { text, place } = values
-  mentionedPlaces.value = await findPlacesInText({ text, address: place.address, near: callersGrid.value })
 }
 
 function findInputError(): string {
@@ -201,14 +157,13 @@ function startNextMatter() {
   form.reset()
   clearCaller()
   values.channel = channel
-  lookedUpPhone.value = ''
-  phoneOwner.value = null
+  clearLookup()
   void nextTick(() => document.getElementById('phone')?.focus())
 }
 
 async function submit() {
   lastReceipt.value = null
-  await pendingLookup
+  await waitForLookup()
   if (isCase.value && !values.place.grid) await findMentionedPlaces()
   form.error = findInputError()
   if (form.error) {

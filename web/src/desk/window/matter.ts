@@ -110,7 +110,7 @@ function buildReport(matter: Matter, grid: string | null, caller: string | null,
   return {
     ...(matter.kind === 'report' && matter.incident && { incident: matter.incident }),
     ...(matter.needsHelp && { needs_help: true }),
-    // The home of whoever takes the call says nothing about the place.
+    // Without a grid, `elsewhere` stops the server from assuming the home of whoever takes the call.
     ...(grid ? { grid } : { elsewhere: true }),
     ...toRequestFields(matter.place),
     // Without a caller the report would be the clerk's own.

@@ -1,4 +1,4 @@
-// A table of places has a row for each place above its level at which there are cases.
+// A case can name a wider place than a table lists, such as a street in a table of grids. It then gets an extra row.
 import { nameOfCode } from '../names'
 import { districtCode, listPath, placeLabel, UNKNOWN_PLACE } from '../placeLabel'
 import { figureWords } from './words'

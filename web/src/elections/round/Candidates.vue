@@ -10,7 +10,7 @@ import { paperParts } from '../../decisions/boxes/paper'
 import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { t } from './words'
 
-/** The candidates of a vote by post. The reader's `actions` say whose withdrawal they can record. */
+/** The candidates of a vote by post. `actions` determine whose withdrawal the user can record. */
 const props = defineProps<{ vote: VoteView; actions: DecisionAction[] | undefined }>()
 const emit = defineEmits<{ changed: [] }>()
 

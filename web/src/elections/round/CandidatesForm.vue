@@ -25,7 +25,7 @@ const { values } = form
 const posts = () => props.vote.posts ?? []
 const nomineesFor = (post: Post): NamedCandidate[] => values.nominees.filter(each => each.post === post)
 
-// A member's leaving or a change of the seats can put right what was refused.
+// Clear the errors when the seats or posts change, because the refused list may then be valid.
 watch(
   () => JSON.stringify([props.election.seats, posts()]),
   () => Object.assign(form, { error: '', fieldErrors: {} }),

@@ -5,7 +5,7 @@ import { readClipboard } from './clipboard'
 import { usePastedText } from './state'
 import { t } from './words'
 
-/** Takes what staff paste into the form around a `Photos`, and says what is missing or should be left out. */
+/** Handles pasting into a form that has a `Photos` field. Warns of missing pictures and of personal data. */
 const props = defineProps<{ shots: MediaFile[] }>()
 const emit = defineEmits<{ files: [files: File[]] }>()
 

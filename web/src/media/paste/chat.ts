@@ -1,9 +1,9 @@
 /** Reads messages that were copied from a chat. WeChat's layouts are undocumented, and differ by platform and version. */
 
 export interface Chat {
-  /** Every word that was pasted. Only the marks of pictures are left out. */
+  /** The pasted text without the placeholders of pictures. */
   text: string
-  /** The text without `names` and times. Only a person can choose it: `着火了 21:07` looks like `王姐 21:07`. */
+  /** The text without `names` and times. Used only on request, because `着火了 21:07` looks like `王姐 21:07`. */
   said: string
   /** What seem to be the names of those who wrote, were quoted or were addressed. */
   names: string[]

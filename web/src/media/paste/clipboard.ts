@@ -30,8 +30,8 @@ export function readClipboard(data: DataTransfer): Pasted {
   const sources = [...body.querySelectorAll('img')].map(picture => picture.getAttribute('src') ?? '')
   const embedded = files.length ? [] : sources.flatMap(source => decodePicture(source) ?? [])
   // A copied file brings its name or its path as text.
-  const namesFiles = text
+  const isOnlyFileNames = text
     .split(/[\r\n]+/)
     .every(line => !line || files.some(({ name }) => name === line.replace(FOLDER, '')))
-  return { text: namesFiles ? '' : text, files: [...files, ...embedded], pictures: sources.length }
+  return { text: isOnlyFileNames ? '' : text, files: [...files, ...embedded], pictures: sources.length }
 }

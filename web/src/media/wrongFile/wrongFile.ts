@@ -20,6 +20,8 @@ export async function checkFileType(file: File, takesDocuments: boolean): Promis
   const head = String.fromCharCode(...new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
   const kind = REFUSED_SIGNATURES.find(([start]) => start.test(head))?.[1] ?? 'unknown'
   // Only the server can tell Word files from others in the same container.
-  const isDocument = kind === 'pdf' || (/^(PK|\xd0\xcf)/.test(head) && /\.(docx?|wps)$/i.test(file.name))
-  return ACCEPTED_SIGNATURES.test(head) || (takesDocuments && isDocument) ? '' : t.refused(file.name, t.kinds[kind])
+  const mayBeWord = /^(PK|\xd0\xcf)/.test(head) && /\.(docx?|wps)$/i.test(file.name)
+  const isDocument = kind === 'pdf' || mayBeWord
+  const isAccepted = ACCEPTED_SIGNATURES.test(head) || (takesDocuments && isDocument)
+  return isAccepted ? '' : t.refused(file.name, t.kinds[kind])
 }

@@ -4,7 +4,7 @@ import type { EntitlementView } from '../../api/types'
 import { t } from '../../decisions/vote/words'
 import { localized } from '../../words/words'
 
-/** Says whose a ballot is. The server names an owner only to a proxy, or to somebody with several ballots. */
+/** Shows a ballot's owner. The server names an owner only to a proxy, or to somebody with several ballots. */
 const props = defineProps<{ entitlement: EntitlementView | undefined }>()
 const flats = computed(() => {
   const area = props.entitlement?.area_hundredths_m2

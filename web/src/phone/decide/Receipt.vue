@@ -18,7 +18,7 @@ const props = defineProps<{
 defineEmits<{ agree: [] }>()
 /** A voter who agreed with a co-owner has no ballot of their own to check. */
 const isCheckable = computed(() => props.published && props.ballot.state !== 'agreed')
-/** The code leads to the choice, so that of a secret ballot never stands beside its owner's name. */
+/** A receipt's code reveals the choice, so a secret ballot's code is never shown beside its owner's name. */
 const showsCode = computed(
   () => !['sending', 'agreed'].includes(props.ballot.state) && !(props.secret && props.entitlement?.owner),
 )

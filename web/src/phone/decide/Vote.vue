@@ -77,7 +77,7 @@ const ownBox = computed(() => {
   const isAhead = isRunning.value || vote.value?.state === 'noticed'
   return isAhead && unusedEntitlement.value ? entitlementQuery?.data.value?.box : undefined
 })
-/** Unnamed receipts are in the order of their codes, or their places would tell whose they were. */
+/** Receipts without a name are sorted by code, so that their order does not reveal their owners. */
 const receipts = computed(() => {
   const sortKey = ({ entitlement, receipt }: StoredBallot): string =>
     findEntitlement(entitlement)?.owner ? entitlement : receipt
@@ -101,7 +101,7 @@ const chosenId = shallowRef('')
 const unusedEntitlement = computed(
   () => unusedEntitlements.value.find(each => each.entitlement_id === chosenId.value) ?? unusedEntitlements.value[0],
 )
-/** A ballot that could be taken for somebody else's waits until the register has named its owner. */
+/** Whether to hold back the next ballot until its owner's name has loaded, so that it is not mistaken for another. */
 const awaitsOwner = computed(() => {
   const next = unusedEntitlement.value
   return canVote.value && !!next && !next.owner && (next.by_mandate || entitlements.value.length > 1)

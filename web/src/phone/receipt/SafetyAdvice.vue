@@ -8,7 +8,7 @@ import Emergency from '../../ui/Emergency.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** What to do and whom to ring, if a report is a danger, or if nobody can tell yet: it is unsent, or a recording. */
+/** Safety advice and emergency numbers. Shown for a danger, and for an unsent or spoken report that could be one. */
 const { entry, view } = defineProps<{ entry: Entry | undefined; view: CaseView | null }>()
 const emit = defineEmits<{ placeFilled: [isFilled: boolean] }>()
 

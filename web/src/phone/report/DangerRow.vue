@@ -8,7 +8,7 @@ import { words } from '../../words/words'
 import { useReport } from './state'
 import { t } from './words'
 
-// One tap says that a life is in danger.
+// The switch with which a reporter says that a life is in danger.
 
 const { values } = useReport()
 

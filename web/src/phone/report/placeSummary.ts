@@ -27,7 +27,8 @@ export function describePlace(report: Report): PlaceSummary {
   const nearby = point && locateInDistrict(point)
   if (point && nearby !== 'outside') return { title: nearby ? t.near(nameOf(nearby)) : t.here, note: t.fromPhone }
   const [ownGrid, ...further] = ownGrids()
-  if (ownGrid) return { title: (!further.length && nameOf(findPlace(ownGrid))) || t.ownGrid }
+  if (further.length) return { title: t.ownGrid }
+  if (ownGrid) return { title: nameOf(findPlace(ownGrid)) || t.ownGrid }
   // A danger is never assumed to be at home.
   if (report.values.danger) return { title: words.whereIsIt, note: t.placeIfKnown }
   if (report.defaultsToHome.value) return { title: t.nearHome, note: t.unlessNamed }

@@ -30,12 +30,14 @@ function contentError(report: Report): string {
   return needsPhoto(report) && !hasPhoto ? t.needsPicture : ''
 }
 
-/** Return the errors by field. Only the server can tell whether words or a photo give the place, or a danger needs none. */
+/** Return the errors by field, or null if there are none. */
 export function validateReport(report: Report): Record<string, string> | null {
   const text = contentError(report)
   if (text) return { text }
   const { values, files, hasPlace } = report
-  return hasPlace.value || values.danger || values.text.trim() || files.evidence.length ? null : { place: t.needsPlace }
+  // The server may find the place in the text or a photo, and a danger needs none.
+  const mayLackPlace = values.danger || values.text.trim() || files.evidence.length
+  return hasPlace.value || mayLackPlace ? null : { place: t.needsPlace }
 }
 
 function enqueue({ form, values, files, category, ...report }: Report): Promise<void> {

@@ -9,7 +9,7 @@ import TextField from '../../forms/TextField.vue'
 import Fold from '../../ui/Fold.vue'
 import { t } from './words'
 
-// Opens private matters by a code. Everybody on a shared phone gets it, so it reveals nothing.
+// Opens private matters with a code. Every user of a shared phone sees this form, so it does not reveal who has any.
 
 const form = useForm({ draft: false, initial: { code: '' } })
 const isOpened = ref(false)

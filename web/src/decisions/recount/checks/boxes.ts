@@ -21,7 +21,7 @@ export function checkBoxes(bundle: Bundle): Failure {
   if (listed !== roll.count) return ['boxLists', listed, roll.count]
   if (ballots_count && subtotals.some(box => box.online)) return ['onlineTwice']
   const counted = ballots_count + sumOver(bundle, box => box.online)
-  if (!keepsMinimum(bundle, counted)) return ['onlineMinimum', counted, countDestroyed(bundle)]
+  if (!obeysOnlineMinimum(bundle, counted)) return ['onlineMinimum', counted, countDestroyed(bundle)]
   // A part that stands alone is the result itself, and an empty one reveals nobody's choice.
   const parts = [ballots_count, ...subtotals.map(box => box.returned)].filter(Boolean)
   const smallest = Math.min(...parts)
@@ -29,11 +29,12 @@ export function checkBoxes(bundle: Bundle): Failure {
 }
 
 /** Online ballots are all counted if they reach the minimum, and otherwise all destroyed. */
-function keepsMinimum({ online }: Bundle, counted: number): boolean {
+function obeysOnlineMinimum({ online }: Bundle, counted: number): boolean {
   if (online === undefined) return true
   const { minimum, destroyed } = { ...online }
   if (minimum !== FEWEST_PAPERS || typeof destroyed !== 'number') return false
-  return counted ? counted >= minimum && destroyed === 0 : destroyed >= 0 && destroyed < minimum
+  if (counted) return counted >= minimum && destroyed === 0
+  return destroyed >= 0 && destroyed < minimum
 }
 
 const nameOf = ({ names }: Subtotal): string => names.join(' + ') || '–'

@@ -18,14 +18,18 @@ import DistrictMap from './DistrictMap.vue'
 import type { Tier } from './shades'
 import Tiles from './Tiles.vue'
 
-/** Where the open cases are: a map, or tiles without outlines, beside a list that adds up to all of them. A wall has room for the map or the list. */
+/**
+ * Shows the open cases by place: as a map (or tiles, if there are no outlines), and as a list that adds up to the
+ * total. A wall display shows only the map, or else only the list.
+ */
 const props = defineProps<{ overview: Overview }>()
 const MAX_ROWS = 5
 const isWall = inject(IS_WALL, false)
 
 const area = ownArea()
-const community = area?.scope === 'community'
-const tier = ref<Tier>(community ? 'grid' : 'community')
+const isCommunity = area?.scope === 'community'
+const listedTier: Tier = isCommunity ? 'grid' : 'community'
+const tier = ref<Tier>(listedTier)
 const key = computed(() => (tier.value === 'grid' ? 'grids' : 'communities'))
 const { data: outlines, error } = useQuery(() => '/reference/outlines', { skipRefreshAll: true })
 const drawing = computed(() => {
@@ -39,15 +43,17 @@ const isFictional = computed(() => outlines.value?.features.some(({ properties }
 const drawn = computed(() => splitByLevel(props.overview[key.value], tier.value)[0])
 
 const total = computed(() => countNow(props.overview, 'cases'))
-const listedTier: Tier = community ? 'grid' : 'community'
-const rows = computed(() => splitByLevel(props.overview[community ? 'grids' : 'communities'], listedTier))
-/** A district may have dozens of streets, so their rows are part of the rest there. */
-const wider = computed(() => rows.value[1].filter(({ group }) => area || tierOf(group) !== 'street'))
+const rows = computed(() => {
+  const [atTier, aboveTier] = splitByLevel(props.overview[isCommunity ? 'grids' : 'communities'], listedTier)
+  return { atTier, aboveTier }
+})
+/** The rows of wider places. The district's list counts streets under the rest, since there may be dozens. */
+const wider = computed(() => rows.value.aboveTier.filter(({ group }) => area || tierOf(group) !== 'street'))
 /** The district's busiest communities. A street's villages and a community's grids are not ranked. */
 const busiest = computed(() =>
   area
-    ? rows.value[0]
-    : [...rows.value[0]]
+    ? rows.value.atTier
+    : [...rows.value.atTier]
         .sort((a, b) => b.open - a.open || a.group.localeCompare(b.group))
         .slice(0, MAX_ROWS - wider.value.length),
 )

@@ -26,14 +26,19 @@ provide(SECTION_HEADING, 'h2')
 const KINDS = ['estates', 'villages'] as const
 const { chosen, choose } = useChoice()
 const PERIODS = ['days30', 'month', 'lastMonth', 'year'] as const
+/** The URL's fragment is `places/PERIOD/PLACE`. */
+const fragment = computed(() => {
+  const [, period, place] = chosen.value.split('/')
+  return { period, place }
+})
 const period = computed({
-  get: () => PERIODS.find(each => each === chosen.value.split('/')[1]) ?? 'days30',
+  get: () => PERIODS.find(each => each === fragment.value.period) ?? 'days30',
   set: value => choose(`places/${value}`),
 })
 const choosePlace = (code: string) => choose(`places/${period.value}/${code}`)
 const days = computed(() => {
-  const [today, until] = [localDay(), localDay(1)]
-  const month = periodContaining('month', today)
+  const until = localDay(1)
+  const month = periodContaining('month', localDay())
   const range = {
     days30: { since: addDays(until, -30), until },
     month,
@@ -56,7 +61,7 @@ const lists = computed(() =>
   ),
 )
 const rows = computed(() => lists.value.flatMap(list => list.rows))
-const chosenRow = computed(() => rows.value.find(({ key }) => key === chosen.value.split('/')[2]))
+const chosenRow = computed(() => rows.value.find(({ key }) => key === fragment.value.place))
 /** A narrow screen has room only for the list until a place is chosen. */
 const shown = computed(() => chosenRow.value ?? (wideScreen.matches ? rows.value[0] : undefined))
 </script>

@@ -33,7 +33,7 @@ const rows = computed<Row[]>(() =>
   (problemsQuery.data.value?.items ?? []).map(each => ({
     key: each.problem_id,
     name: problemTitle(each),
-    // Namesakes differ only in where their cases are.
+    // The grid tells apart places with the same name.
     hint: [each.place && nameOfCode(each.grid), formatCounts(each)].filter(Boolean).join(' · '),
     state: each.status ? t.steps[each.status] : '',
     waits: each.status === 'referred',

@@ -8,19 +8,20 @@ export interface Row {
   values: string[]
 }
 
-/** The first rows of a list. A long name is set smaller, because nobody can open what a wall cuts off. */
+/** The first rows of a list. Long names get a smaller font, since a wall display cannot expand truncated text. */
 defineProps<{ heading: string; columns: string[]; rows: Row[] }>()
 const MAX_ROWS = 5
 /** How many Chinese characters a row has room for, beside one value. */
-const ROOM = 12
+const ROW_WIDTH = 12
 const VALUE_WIDTH = 3
 
 /** Return a text's width in Chinese characters. */
 const measure = (text: string): number => [...text].reduce((sum, each) => sum + (each > '~' ? 1 : 0.55), 0)
 
+/** Return the font size at which a row's name fits, and whether its note fits too. */
 function fit({ name, note = '', values }: Row) {
-  const room = ROOM - VALUE_WIDTH * (values.length - 1)
-  return { note: measure(name + note) <= room && note, size: `${Math.min(1, room / measure(name))}em` }
+  const width = ROW_WIDTH - VALUE_WIDTH * (values.length - 1)
+  return { showsNote: !!note && measure(name + note) <= width, size: `${Math.min(1, width / measure(name))}em` }
 }
 </script>
 
@@ -40,7 +41,7 @@ function fit({ name, note = '', values }: Row) {
           <th scope="row">
             <span v-if="row.rank !== undefined" class="soft rank">{{ row.rank }}</span>
             <span :style="{ fontSize: fit(row).size }">{{ row.name }}</span>
-            <span v-if="fit(row).note" class="soft note">{{ row.note }}</span>
+            <span v-if="fit(row).showsNote" class="soft note">{{ row.note }}</span>
           </th>
           <td v-for="(value, column) in row.values" :key="column" class="value">{{ value }}</td>
         </tr>

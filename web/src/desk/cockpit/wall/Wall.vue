@@ -15,7 +15,7 @@ import Places from '../map/Places.vue'
 import { formatMonth, readOverview } from '../overview'
 import { rangesOf, usePeriod } from '../periods'
 import { t as cockpit } from '../words'
-import { readFacts } from './facts'
+import { readBulletins } from './facts'
 import FirstRows, { type Row } from './FirstRows.vue'
 import Totals from './Totals.vue'
 import Trend from './Trend.vue'
@@ -29,7 +29,7 @@ const RATES = ['on_time', 'overall_satisfaction'] as const
 const { query, overview } = readOverview()
 const period = usePeriod()
 const today = computed(() => (overview.value ? toLocalDay(overview.value.at) : localDay()))
-const { bulletin, scored, hasFailed } = readFacts(() => rangesOf(period.value, today.value).whole)
+const { bulletin, scored, hasFailed } = readBulletins(() => rangesOf(period.value, today.value).whole)
 const incidents = useIncidents()
 
 const isStale = computed(() => !!query.error.value || hasFailed.value)

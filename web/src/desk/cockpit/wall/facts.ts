@@ -6,11 +6,11 @@ import type { Bulletin } from '../../../api/types'
 import { daysOf, readBulletin } from '../../report/figures'
 import { periodContaining, type DateRange } from '../../report/period'
 
-/** A bulletin counts every group of the district, so it is read by the clock and not after each change. */
+/** A bulletin is expensive to compute, so it is reloaded on a timer and not after each change. */
 const REFRESH_MS = 5 * 60_000
 const RETRY_MS = 30_000
 
-/** Load the last frozen month, if the district scores its units and did so then. */
+/** Load the bulletin of the last frozen month. Null unless units are scored, both today and in that month. */
 async function loadScoredMonth(): Promise<Bulletin | null> {
   const { weights, frozen_months: months } = await api.get('/figures/assessment')
   if (!weights || !months[0]) return null
@@ -19,7 +19,7 @@ async function loadScoredMonth(): Promise<Bulletin | null> {
 }
 
 /** Keep the bulletin of a period, and that of the scored month, up to date. */
-export function readFacts(days: () => DateRange) {
+export function readBulletins(days: () => DateRange) {
   const current = readBulletin(days)
   const scored = useCustomQuery(() => 'scored month', { ask: loadScoredMonth, skipRefreshAll: true })
   const timer = setInterval(() => {

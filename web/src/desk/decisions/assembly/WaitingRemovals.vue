@@ -14,7 +14,7 @@ import { useNames } from './names'
 
 const registerQuery = readRegister()
 const waiting = computed(() => registerQuery.data.value?.members.filter(each => each.leaving_by) ?? [])
-const ofOthers = computed(() => waiting.value.filter(each => each.leaving_by !== account.value?.account_id))
+const proposedByOthers = computed(() => waiting.value.filter(each => each.leaving_by !== account.value?.account_id))
 const names = useNames(() => waiting.value.map(each => each.person_id))
 const sending = useAction()
 const decide = (members: RegisterEntry[], confirmed: boolean) =>
@@ -32,8 +32,8 @@ const decide = (members: RegisterEntry[], confirmed: boolean) =>
       {{ names.name(member.person_id) }} · {{ names.home(member.person_id) }}
       <button type="button" class="button plain" @click="decide([member], false)">{{ t.keepMember }}</button>
     </p>
-    <button v-if="ofOthers.length" type="button" class="button" @click="decide(ofOthers, true)">
-      {{ t.confirmRemovals(ofOthers.map(each => names.name(each.person_id))) }}
+    <button v-if="proposedByOthers.length" type="button" class="button" @click="decide(proposedByOthers, true)">
+      {{ t.confirmRemovals(proposedByOthers.map(each => names.name(each.person_id))) }}
     </button>
     <ErrorMessage :error="sending.error || names.error()" />
   </section>

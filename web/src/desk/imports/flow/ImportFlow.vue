@@ -9,8 +9,8 @@ import { t } from './words'
 
 /**
  * The steps of every import: file, sheet, columns. Each choice emits `check`. The default slot has the preview and the
- * import button, and appears once nothing is left to choose; `urgent` stands above the columns. A running `job`
- * shows its progress.
+ * import button, and appears once nothing is left to choose; the slot `urgent` is above the columns. A
+ * running `job` shows its progress.
  */
 const props = defineProps<{
   label: string

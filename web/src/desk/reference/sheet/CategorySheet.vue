@@ -79,7 +79,7 @@ const listCandidates = (builtIn: NamedCategory | null | undefined) => [
 const findSuccessor = (standard: string): string =>
   leaves.value.find(({ traits }) => traits?.procedure === 'application' && traits.resembles === standard)?.code ?? ''
 
-/** Make one category the successor of a built-in application, and take that from the one chosen before. */
+/** Make a category the successor of a built-in application, in place of the previously chosen one. */
 function chooseSuccessor(standard: string, code: string) {
   const items = { ...props.choices.items }
   for (const [key, { resembles, ...rest }] of Object.entries(items)) if (resembles === standard) items[key] = rest

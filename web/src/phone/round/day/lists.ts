@@ -48,12 +48,12 @@ export function getList<Name extends ListName>(name: Name): Lists[Name] | undefi
 /** Return what was done on this phone and may be missing from a list. */
 export const listChangesSince = (name: ListName): Entry[] => unseenSince(known.get(name)?.at ?? 0)
 
-/** Take up the copies on this phone. This asks nothing of the server, which logs each reading of a household. */
+/** Load the lists from the phone's storage. It sends no request, because the server logs each access to a household. */
 export async function loadStoredLists(): Promise<void> {
   const owner = callerId()
   const copies = await Promise.all(ownLists().map(async name => [name, await loadCopy(DAY_LISTS[name])] as const))
   if (owner !== callerId()) return
-  // A copy lacks the private matters' words, so it must not replace the answer that it was made from.
+  // A stored copy is redacted, so it must not replace the response that it was made from.
   for (const [name, copy] of copies) if (copy?.at !== known.get(name)?.at) keepIfNewer(name, copy)
 }
 
