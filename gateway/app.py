@@ -34,8 +34,8 @@ from gateway.auth.desk_rules import DeskRules
 from gateway.auth.lookup_codes import CaseCodes
 from gateway.auth.register import ResidentRegister
 from gateway.auth.reorganised import Reorganisations
-from gateway.auth.repository import SqlFilters, SqlSessions
-from gateway.auth.sessions import SessionRepository, Sessions
+from gateway.auth.repository import SessionRepository, SqlFilters, SqlSessions
+from gateway.auth.sessions import Sessions
 from gateway.auth.sign_ins import SignIns, SqlSignIns
 from gateway.bulletin.templates import SqlTemplates, Templates
 from gateway.caches.cached import Cached
@@ -223,7 +223,8 @@ def _install_middleware(app: Flask, settings: GatewaySettings) -> None:
     wrapped: Any = SecurityHeaders(
         with_loading_page(pages, settings.samples_journal), over_tls=settings.secure_cookies
     )
-    # Production has a proxy for TLS. Address ranges rely on no such assumption: see `routing.desks`.
+    # Production is assumed to have one proxy, for TLS. The check of desk addresses in `routing.desks` does
+    # not rely on this default.
     if proxies := settings.trusted_proxies or int(settings.mode == "production"):
         wrapped = ProxyFix(wrapped, x_for=proxies, x_proto=proxies)
     app.wsgi_app = wrapped  # type: ignore[method-assign]

@@ -18,7 +18,8 @@ from contracts.vocabulary import Name
 from gateway.auth.allowances import Allowances, get_network
 from gateway.auth.desk_rules import DeskRules
 from gateway.auth.lookup_codes import CaseCodes
-from gateway.auth.sessions import Caller, Sessions
+from gateway.auth.session_values import Caller
+from gateway.auth.sessions import Sessions
 from gateway.auth.sign_ins import SignIns
 from gateway.bulletin.templates import Templates
 from gateway.caches.cached import Cached
@@ -105,7 +106,7 @@ class AppServices:
     pages: SharedResults[str]
     # The encoded public matters of each place.
     nearby: SharedResults[str]
-    # Of the public queries that open pages repeat.
+    # The answers to the public queries that open pages repeat.
     public_answers: CrowdCache[object]
     filters: Filters
     holds: Holds

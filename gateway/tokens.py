@@ -16,7 +16,8 @@ from chassis.data.engine import Database
 from contracts.vocabulary import Role
 from gateway.answers import Account
 from gateway.auth.repository import SqlSessions
-from gateway.auth.sessions import DEPARTMENT, PROGRAM, Sessions
+from gateway.auth.session_values import DEPARTMENT, PROGRAM
+from gateway.auth.sessions import Sessions
 from gateway.settings import GatewaySettings
 
 DAYS = 365

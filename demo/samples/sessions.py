@@ -12,7 +12,8 @@ from demo.pictures import LARGE
 from demo.users import Users
 from gateway.answers import Account
 from gateway.auth.repository import SqlSessions
-from gateway.auth.sessions import STAFF, Session, Sessions
+from gateway.auth.session_values import STAFF, Session
+from gateway.auth.sessions import Sessions
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.servers.servers import Servers

@@ -6,7 +6,8 @@ from uuid import UUID, uuid5
 import msgspec
 
 from chassis.refusal import NotFound
-from gateway.auth.sessions import Session, Sessions
+from gateway.auth.session_values import Session
+from gateway.auth.sessions import Sessions
 
 _SESSIONS = UUID("0f5d1f0e-93f4-4d0b-8a4b-5b6b4f3c2a77")
 

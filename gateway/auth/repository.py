@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
-from typing import Any
+from typing import Any, Protocol
 
 import msgspec
 import sqlalchemy as sa
@@ -11,7 +11,7 @@ from chassis.crypto.access_record import hash_grant
 from chassis.data.engine import Database
 from contracts.appointments import Appointment
 from contracts.registry.views.sessions import SessionEnd
-from gateway.auth.sessions import STAFF, EndedSession, Session
+from gateway.auth.session_values import STAFF, EndedSession, Session
 from gateway.filters import MAX_FILTERS, SavedFilter
 from gateway.models import sessions
 
@@ -72,6 +72,49 @@ _REVOKE_AT = sa.text(
 _DELETE_ENDED = sa.text(
     "DELETE FROM sessions WHERE least(revoked_at, expires_at) < clock_timestamp() - CAST(:kept AS interval)"
 )
+
+
+class SessionRepository(Protocol):
+    """The repository of sessions."""
+
+    def add(self, session: Session) -> None:
+        """Store a session."""
+
+    def find(self, token_hash: bytes) -> Session | None:
+        """Return a session that is neither revoked nor expired."""
+
+    def revoke(self, token_hash: bytes, reason: SessionEnd | None = None) -> None:
+        """End a session."""
+
+    def close_account(self, account_id: str) -> None:
+        """End the sessions of a permanently closed account."""
+
+    def ended(self, token_hash: bytes) -> EndedSession | None:
+        """Return a session that was revoked with a recorded reason, or None for any other token."""
+
+    def record_use(self, session: Session) -> None:
+        """Store a session's last use and its new expiry."""
+
+    def record_lock(self, session: Session) -> None:
+        """Save the time at which a session will lock."""
+
+    def record_place(self, session: Session) -> None:
+        """Store a session's new place after a reorganisation or a change in the register."""
+
+    def list_of_account(self, account_id: str) -> Sequence[Session]:
+        """Return a person's open sessions, excluding department tokens."""
+
+    def revoke_staff(self, account_id: str) -> None:
+        """End all sessions of a person's account."""
+
+    def revoke_at(self, department: str) -> int:
+        """End all sessions of a department's software and officers; return their number."""
+
+    def delete_ended(self, *, after: timedelta) -> int:
+        """Delete the sessions that ended more than `after` ago; return their number."""
+
+    def appoint(self, account_id: str, *, display_name: str, appointments: Sequence[Appointment]) -> None:
+        """Update the display name and the appointments in an account's sessions."""
 
 
 class SqlSessions:

@@ -21,7 +21,7 @@ from contracts.registry.queries.reference import FindGrid
 from contracts.registry.views.reference import CategoryView
 from contracts.vocabulary import MentionSource, PlaceMention, Point
 from gateway.app_services import app_services, principal, send_command, send_query, system_time
-from gateway.auth.sessions import PROGRAM, Caller
+from gateway.auth.session_values import PROGRAM, Caller
 from gateway.emergencies import find_dangers, split_into_passages
 from gateway.http.headers import derived_id
 from gateway.http.parsing import is_code
@@ -107,7 +107,8 @@ def report_danger(sent: Form) -> str | None:
         point = _parse_position(form)
     with suppress(RemoteRefusal):
         caller = _register_caller(form, command_id) if form["phone"] else None
-    place, text = _find_place(form, point), next(each for each in passages if each in found)
+    place = _find_place(form, point)
+    text = next(each for each in passages if each in found)
     command = ReportCase(
         # Intake may have stored its refusal of the whole report.
         command_id=derived_id(command_id, "danger"),
@@ -189,8 +190,6 @@ def _find_place(form: Form, point: Point | None) -> str | None:
 
 def _find_mention(address: str, text: str, *, within: str | None) -> PlaceMention | msgspec.UnsetType:
     """Return a place that the words name inside the stated one."""
-    names, parts = (
-        app_services().place_names.get(),
-        {MentionSource.ADDRESS: address, MentionSource.TEXT: text},
-    )
+    names = app_services().place_names.get()
+    parts = {MentionSource.ADDRESS: address, MentionSource.TEXT: text}
     return (names and names.find_mention(parts, within=within)) or msgspec.UNSET

@@ -15,7 +15,7 @@ from gateway.answers import Account, GuestSessionOpened, SessionOpened
 from gateway.app_services import app_services, context, principal, send_query
 from gateway.auth import limits, lookup_codes
 from gateway.auth.access import PUBLIC, RESIDENT
-from gateway.auth.sessions import STAFF
+from gateway.auth.session_values import STAFF
 from gateway.http.refusals import WrongLookupCode
 from gateway.http.responses import answer
 from gateway.routes.personal_data import count_open_cases
@@ -70,8 +70,7 @@ def open_lookup_session(body: dict[str, Any]) -> Response:
     take_turn()
     account = _build_guest_account(body["lookup_code"])
     guest = Principal(subject=account.account_id, roles=frozenset(account.roles), scope={GUEST: _BY})
-    asking = replace(context(), principal=guest)
-    ask = partial(app_services().rpc.query, context=asking)
+    ask = partial(app_services().rpc.query, context=replace(context(), principal=guest))
     if not ask(ListCases(mine=True, limit=1)).items or ask(GetSessionStatus(last_sign_out=0)).end:
         raise WrongLookupCode
     return _open(account, body["device"], SessionOpened)

@@ -12,7 +12,7 @@ from contracts.intake.views.danger import OpenDanger
 from contracts.vocabulary import Role
 from gateway.app_services import app_services, caller, send_query
 from gateway.auth.access import SIGNED_IN
-from gateway.auth.sessions import Session
+from gateway.auth.session_values import Session
 from gateway.http.responses import answer
 from gateway.routing.routes import Routes
 

@@ -8,7 +8,7 @@ from chassis.principal import Principal
 from chassis.refusal import Forbidden, Unavailable
 from gateway.app_services import app_services
 from gateway.auth.access import Access
-from gateway.auth.sessions import PROGRAM, Caller, Session
+from gateway.auth.session_values import PROGRAM, Caller, Session
 from gateway.http.headers import ACCOUNT
 from gateway.http.refusals import Unauthenticated
 from gateway.routing import desks, guests, private_cases, unconfirmed, window

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from flask import Request
 
 from gateway.app_services import app_services
-from gateway.auth.sessions import STAFF, Session
+from gateway.auth.session_values import STAFF, Session
 from gateway.http.refusals import AddressNotAllowed, Unauthenticated
 
 _SIGN_OUT = "sessions.end_session"

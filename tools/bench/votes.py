@@ -22,7 +22,8 @@ from chassis.data.engine import Database
 from demo.http_client import Client, RefusedError
 from gateway.answers import Account
 from gateway.auth.repository import SqlSessions
-from gateway.auth.sessions import STAFF, Sessions
+from gateway.auth.session_values import STAFF
+from gateway.auth.sessions import Sessions
 from ops.cell import Cell
 from ops.errors import OperatorError
 from ops.ports import LOOPBACK

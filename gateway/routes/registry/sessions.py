@@ -25,7 +25,7 @@ from gateway.app_services import PASSWORD_TIMEOUT_S, app_services, caller, clien
 from gateway.auth import devices, limits
 from gateway.auth.access import PUBLIC, SIGNED_IN, only
 from gateway.auth.devices import DeviceSessions
-from gateway.auth.sessions import STAFF, Session
+from gateway.auth.session_values import STAFF, Session
 from gateway.auth.sign_ins import SignInMethod
 from gateway.http.responses import answer
 from gateway.routes.registry.sign_ins import record_sign_in
@@ -259,8 +259,8 @@ def start_session(
 ) -> Response:
     """Open a session for an account, and return it as the response.
 
-    If the browser has a locked session, that session is revoked. If it has one of the same resident, as
-    before she proves her identity to vote, the device keeps its private matters.
+    If the browser has a locked session, that session is revoked. If it has a session of the same resident,
+    for example one from before an identity check, the new session can open the same private matters.
     """
     account = Account(
         account_id=str(found.account_id),

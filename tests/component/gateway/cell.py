@@ -22,7 +22,8 @@ from gateway.answers import Account
 from gateway.app import create_app, install_services
 from gateway.auth import limits
 from gateway.auth.register import ResidentRegister
-from gateway.auth.sessions import DEPARTMENT, STAFF, Sessions
+from gateway.auth.session_values import DEPARTMENT, STAFF
+from gateway.auth.sessions import Sessions
 from gateway.caches.cached import Cached
 from gateway.clock import SystemClock
 from gateway.settings import GatewaySettings

@@ -16,7 +16,7 @@ from chassis.rpc_client import RemoteRefusal, ServiceUnavailable
 from contracts.appointments import Appointment
 from contracts.registry.views.sessions import SessionEnd
 from contracts.rpc import Command, Query
-from gateway.auth.sessions import EndedSession, Session
+from gateway.auth.session_values import EndedSession, Session
 from gateway.auth.sign_ins import SignInFilter, SignInPage, SignInRecord
 from gateway.bulletin.templates import Template
 from gateway.filters import MAX_FILTERS, SavedFilter

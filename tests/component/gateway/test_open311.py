@@ -17,7 +17,8 @@ from contracts.registry.views.reference import CategoryView, GridFound, PlaceVie
 from contracts.vocabulary import Name
 from gateway.app_services import app_services_of, install
 from gateway.auth.limits import limiter
-from gateway.auth.sessions import PROGRAM, Sessions
+from gateway.auth.session_values import PROGRAM
+from gateway.auth.sessions import Sessions
 from gateway.caches.cached import Cached
 from gateway.clock import SystemClock
 from gateway.open311.rendering import encode

@@ -13,7 +13,8 @@ from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.people import CodeRequested, PhoneHolder, PhoneHolders
 from contracts.vocabulary import Role
 from gateway import open311
-from gateway.auth.sessions import STAFF, Sessions
+from gateway.auth.session_values import STAFF
+from gateway.auth.sessions import Sessions
 from gateway.http.security import SecurityHeaders
 from gateway.policy import POLICY, PolicyGapError, compile_policy, list_routes
 from gateway.site.routes import ROUTES

@@ -13,7 +13,8 @@ from contracts.registry.views.accounts import AccountView
 from contracts.registry.views.sessions import SessionEnd, SessionStatus
 from gateway.auth.limits import limiter
 from gateway.auth.register import ResidentRegister
-from gateway.auth.sessions import STAFF, Sessions
+from gateway.auth.session_values import STAFF
+from gateway.auth.sessions import Sessions
 from tests.component.gateway.cell import Cell, a_receipt, a_report, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions
 

@@ -6,7 +6,8 @@ import msgspec
 import pytest
 
 from contracts.registry.views.accounts import AccountView
-from gateway.auth.sessions import STAFF, Sessions
+from gateway.auth.session_values import STAFF
+from gateway.auth.sessions import Sessions
 from tests.component.gateway.cell import Cell, an_account, code_of
 from tests.component.gateway.fakes import MemorySessions
 

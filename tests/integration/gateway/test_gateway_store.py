@@ -17,7 +17,8 @@ from contracts.vocabulary import Role
 from gateway import tokens
 from gateway.answers import Account
 from gateway.auth.repository import SqlFilters, SqlSessions
-from gateway.auth.sessions import DEPARTMENT, STAFF, EndedSession, Sessions
+from gateway.auth.session_values import DEPARTMENT, STAFF, EndedSession
+from gateway.auth.sessions import Sessions
 from gateway.filters import MAX_FILTERS, SavedFilter
 from gateway.holds import SqlHolds
 from gateway.media.capture import Capture
@@ -141,8 +142,8 @@ def test_a_use_is_stored_and_people_find_their_sessions_but_no_departments_token
     _, ended = sessions.open(account=CLERK, kind=STAFF)
     sessions.open(account=CLERK, kind=DEPARTMENT)
     sessions.revoke(ended)
-    used = phone.used(phone.created_at + timedelta(days=20))
-    for each in (used, ended.used(ended.created_at)):
+    used = phone.with_last_use(phone.created_at + timedelta(days=20))
+    for each in (used, ended.with_last_use(ended.created_at)):
         SqlSessions(database).record_use(each)
     assert sessions.list_of_account(CLERK.account_id) == [used]
 

@@ -6,7 +6,7 @@ import pytest
 
 from demo.life.setting import get_home_code
 from gateway.app_services import app_services_of
-from gateway.auth.sessions import PROGRAM
+from gateway.auth.session_values import PROGRAM
 from gateway.tokens import build_program_account
 from services.registry.accounts.local_staff import publish_staff_names
 from services.registry.demo import CLERK, OPERATOR, RESIDENT, WORKER, derive_account_id

@@ -11,7 +11,8 @@ from contracts.registry.views.accounts import AccountView
 from demo.district.seed import seed as seed_demo
 from gateway.answers import Account
 from gateway.auth.repository import SqlSessions
-from gateway.auth.sessions import STAFF, Session, Sessions
+from gateway.auth.session_values import STAFF, Session
+from gateway.auth.sessions import Sessions
 from ops.admin import accounts
 from ops.admin.accounts import AccountAdmin
 from ops.commands.account import commands
