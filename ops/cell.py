@@ -5,7 +5,6 @@ import hashlib
 import json
 import os
 import re
-import secrets
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -16,6 +15,7 @@ import msgspec
 
 from gateway.server.hosts import Host, read_hosts
 from ops import cell_file, installation, ports
+from ops.cell_secrets import CellSecrets
 from ops.errors import OperatorError
 from ops.files import replace_private
 from ops.owner import give_to_folder_owner
@@ -48,20 +48,10 @@ BACKUPS, BACKUP_KEYS = "backups", "backup-keys"
 MOVED_TO = "moved-to"
 # A file that marks a cell as a trial copy.
 TRIAL = "trial-copy"
-# The prefix of the secrets that an operator has set, as opposed to those that the cell generates.
-SECRET_SETTING = "setting:"  # noqa: S105
 # With several hosts, each has a link to their shared folder and a file with its address; they share a list.
 SHARED, HOST_ADDRESS, HOSTS = "shared", "host-address", "hosts.json"
 _MAX_SOCKET_PATH = 100
 _MAX_NAME_BYTES = 50
-_COPY = (
-    "It holds the passwords and keys of the cell, without which its data cannot be read. Put it back from "
-    "its copy: ./qiaotou restore --keys FILE."
-)
-
-
-class LostSecretsError(OperatorError):
-    """The cell has data, but its secrets are missing or damaged."""
 
 
 class SharedFolderError(OperatorError):
@@ -78,6 +68,7 @@ class Cell:
         refuse_dangling_link(folder)
         self.folder = folder.resolve()
         self.shared = _find_shared_folder(self.folder)
+        self.secrets = CellSecrets(self.shared, locked=self.locked, has_data=self.has_data)
         for each in (self.folder, self.run, self._locks, self.logs, self.media, self.departments):
             each.mkdir(parents=True, exist_ok=True)
         for each in (self.run, self.logs, self.media, self.departments):
@@ -232,7 +223,7 @@ class Cell:
             for name in names:
                 if name not in chosen:
                     chosen[name] = self._choose_port(name, chosen.values())
-            # Commands that only look must work with a full disk too.
+            # Write only on a change, so that read-only commands work on a full disk.
             if chosen != known:
                 _write_json(self.folder / "ports.json", chosen)
             return chosen
@@ -286,81 +277,10 @@ class Cell:
         """Save the mode for later commands."""
         self.update_file(mode=mode)
 
-    def secret(self, name: str) -> str:
-        """Return a random secret by name, created on first use and stored with mode 0600."""
-        known = self.secrets()
-        if name not in known:
-            with self.locked("secrets"):
-                known = self.secrets()
-                known.setdefault(name, secrets.token_urlsafe(24))
-                _write_json(self._secrets_path, known)
-        return known[name]
-
-    @property
-    def sealing_version(self) -> int:
-        """The version of the key that personal data are encrypted with."""
-        path = self.shared / "sealing-version"
-        return int(path.read_text(encoding="utf-8")) if path.exists() else 1
-
-    def rotate_sealing_key(self) -> int:
-        """Create a new encryption key for use from the next start; old keys are kept for decryption."""
-        with self.locked("sealing"):
-            version = self.sealing_version + 1
-            self.secret(f"sealing key {version}")
-            (self.shared / "sealing-version").write_text(str(version), encoding="utf-8")
-        return version
-
-    def secrets(self) -> dict[str, str]:
-        """Return every secret.
-
-        Raises: LostSecretsError if the secrets are lost, because new secrets could not decrypt the data;
-        OperatorError.
-        """
-        if not self._secrets_path.exists():
-            if self.has_data():
-                raise LostSecretsError(f"{self._secrets_path} is missing. {_COPY}")
-            return {}
-        try:
-            return msgspec.json.decode(self._secrets_path.read_bytes(), type=dict[str, str])
-        except PermissionError as error:
-            raise OperatorError(
-                f"{self._secrets_path} cannot be read: it belongs to {self._secrets_path.owner()}. "
-                "Run ./qiaotou as this user."
-            ) from error
-        except msgspec.MsgspecError as error:
-            raise LostSecretsError(f"{self._secrets_path} is damaged. {_COPY}") from error
-
-    def read_secret_settings(self) -> dict[str, str]:
-        """Return the secrets that the operator has set, such as a mail password. Raises: OperatorError."""
-        return {name: value for name, value in self.secrets().items() if name.startswith(SECRET_SETTING)}
-
-    def replace_secret_settings(self, values: dict[str, str]) -> None:
-        """Replace the operator's secrets; keep the generated ones. Raises: OperatorError."""
-        with self.locked("secrets"):
-            if values != self.read_secret_settings():
-                _write_json(self._secrets_path, self.read_generated_secrets() | values)
-
-    def read_generated_secrets(self) -> dict[str, str]:
-        """Return the passwords and keys that the cell has made. Raises: OperatorError."""
-        return {name: value for name, value in self.secrets().items() if not name.startswith(SECRET_SETTING)}
-
-    def _try_read_secret_settings(self) -> dict[str, str]:
-        """Return the operator's secrets, or none if the file is lost."""
-        try:
-            return self.read_secret_settings()
-        except LostSecretsError:
-            return {}
-
     def has_data(self) -> bool:
         """Return whether the cell has databases or department settings, which depend on its secrets."""
         clusters = (self.folder / part / "postgres" / "data" for part in (".", "elsewhere"))
         return any(map(_exists, clusters)) or any(self.departments.glob("*.env"))
-
-    def restore_secrets(self, secrets: dict[str, str], *, sealing_version: int) -> None:
-        """Restore the secrets from a backup; settings that the cell already has are kept."""
-        with self.locked("secrets"):
-            _write_json(self._secrets_path, secrets | self._try_read_secret_settings())
-        (self.shared / "sealing-version").write_text(str(sealing_version), encoding="utf-8")
 
     def restore_ports(self, ports: dict[str, int]) -> None:
         """Restore the ports from a backup; any that are taken are replaced at the next start."""
@@ -370,7 +290,7 @@ class Cell:
 
     def reset_identity(self) -> None:
         """Delete generated secrets and ports, after the data have been deleted. Settings are kept."""
-        settings = self._try_read_secret_settings()
+        settings = self.secrets.read_settings_unless_lost()
         for name in (
             "secrets.json",
             "sealing-version",
@@ -381,18 +301,7 @@ class Cell:
         ):
             (self.folder / name).unlink(missing_ok=True)
         if settings:
-            _write_json(self._secrets_path, settings)
-
-    def delete_secret(self, name: str) -> None:
-        """Delete a secret; the next call of `secret` creates a new one."""
-        with self.locked("secrets"):
-            known = self.secrets()
-            known.pop(name, None)
-            _write_json(self._secrets_path, known)
-
-    @property
-    def _secrets_path(self) -> Path:
-        return self.shared / "secrets.json"
+            self.secrets.write_all(settings)
 
     @property
     def _locks(self) -> Path:
@@ -409,12 +318,10 @@ class Cell:
     def _choose_port(self, name: str, taken: Iterable[int]) -> int:
         preferred = PREFERRED_GATEWAY_PORT
         # Only the default cell: tests must not occupy it, and the proxy must not lead to a trial copy.
-        usual = name == "gateway" and self.folder == DEFAULT_FOLDER and not self.is_trial
-        return (
-            preferred
-            if usual and preferred not in taken and _is_available(preferred)
-            else ports.pick_free(taken)
-        )
+        is_default_gateway = name == "gateway" and self.folder == DEFAULT_FOLDER and not self.is_trial
+        if is_default_gateway and preferred not in taken and _is_available(preferred):
+            return preferred
+        return ports.pick_free(taken)
 
 
 def refuse_dangling_link(folder: Path) -> None:

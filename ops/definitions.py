@@ -68,7 +68,7 @@ def build_document(
 
 def build_for_cell(cell: Cell, departments: tuple[str, ...]) -> Entry:
     """Return the definitions of a cell with its password hashes."""
-    passwords = {user.name: cell.secret(f"broker:{user.name}") for user in list_users(departments)}
+    passwords = {user.name: cell.secrets.ensure(f"broker:{user.name}") for user in list_users(departments)}
     hosts = tuple(each.number for each in cell.hosts) or topology.ONE_HOST
     return build_document(departments, vhost=cell.name, passwords=passwords, hosts=hosts)
 

@@ -10,7 +10,8 @@ import msgspec
 from gateway.identity.settings import VARIABLES as IDENTITY_PROVIDER
 from gateway.speech.settings import VARIABLES as SPEECH_SERVER
 from ops import cell_file
-from ops.cell import COMPOSED, SECRET_SETTING, Cell, LostSecretsError
+from ops.cell import COMPOSED, Cell
+from ops.cell_secrets import SECRET_SETTING, LostSecretsError
 from services.registry.messaging.delivery.settings import VARIABLES as DELIVERY
 
 # Every process of the cell gets these.
@@ -96,7 +97,7 @@ def load_saved(cell: Cell) -> dict[str, str]:
     # The commands that report and repair lost secrets must still run.
     with suppress(LostSecretsError):
         found |= {
-            name.removeprefix(SECRET_SETTING): value for name, value in cell.read_secret_settings().items()
+            name.removeprefix(SECRET_SETTING): value for name, value in cell.secrets.read_settings().items()
         }
     allowed = get_allowed_names(cell)
     return {name: value for name, value in sorted(found.items()) if name in allowed}
@@ -120,7 +121,7 @@ def save(cell: Cell, changes: Mapping[str, str]) -> None:
     with cell.locked("settings"):
         merged, barred = load_saved(cell) | dict(changes), NAMES - get_allowed_names(cell)
         values = {name: value for name, value in merged.items() if value and name not in barred}
-        cell.replace_secret_settings(
+        cell.secrets.replace_settings(
             {SECRET_SETTING + name: value for name, value in values.items() if is_secret(name)}
         )
         cell.update_file(settings={name: value for name, value in values.items() if not is_secret(name)})

@@ -223,7 +223,7 @@ def _check_stopped_cell(cell: Cell) -> Iterator[Finding]:
 
 def _check_secrets(cell: Cell) -> Finding:
     try:
-        return Finding(GOOD, "secrets", f"{len(cell.secrets())} are known")
+        return Finding(GOOD, "secrets", f"{len(cell.secrets.read_all())} are known")
     except OperatorError as error:
         return Finding(
             BAD, "secrets", str(error), "密钥读不出来。请用它的副本恢复：./qiaotou restore --keys 文件。"

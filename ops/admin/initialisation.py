@@ -61,7 +61,7 @@ class Initialisation:
                 f"{keys_file} would be lost together with {self._cell.folder}. Name a file in another place, "
                 "best on another machine or a USB stick."
             )
-        if self._cell.read_generated_secrets() and not self._replace_demo:
+        if self._cell.secrets.read_generated() and not self._replace_demo:
             keys.check_destination(keys.collect_from_cell(self._cell), keys_file)
         else:
             keys.check_writable(keys_file)

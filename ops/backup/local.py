@@ -24,7 +24,7 @@ def prepare(cell: Cell, connection: Connection) -> None:
     for each in (repository, key_place):
         Folder(each).create()
     # Derived, so that losing the key place does not lock a running cell out of its backups.
-    password = hmac.new(cell.secret(keys.SEAL).encode(), b"restic", "sha256").hexdigest()
+    password = hmac.new(cell.secrets.ensure(keys.SEAL).encode(), b"restic", "sha256").hexdigest()
     if (key_place / PASSWORD).exists() and (key_place / PASSWORD).read_text().strip() != password:
         raise OperatorError(
             f"{repository} and {key_place} hold the backups of another cell. Move both away, or bring that "
@@ -39,7 +39,7 @@ def prepare(cell: Cell, connection: Connection) -> None:
 
 
 def retire(cell: Cell) -> None:
-    """Delete what no backup keeps up to date any more: votes' keys at once, the rest when it has expired."""
+    """Delete the unused local backups: the votes' keys at once, and the rest once it has expired."""
     repository, key_place = cell.folder / BACKUPS, cell.folder / BACKUP_KEYS
     (key_place / VOTE_KEYS).unlink(missing_ok=True)
     if has_expired(repository / "snapshots") and is_on_own_disk(cell, str(repository)):

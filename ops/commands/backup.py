@@ -64,7 +64,7 @@ def commands(context: click.Context, folder: Path, keys_file: Path | None) -> No
         display.print("The backup is complete.")
         return
     cell.refuse_if_trial("makes no backups")
-    if not cell.secrets():
+    if not cell.secrets.read_all():
         raise OperatorError(f"{cell.folder} has no secrets yet. ./qiaotou up starts a cell.")
     cell_keys.write(cell_keys.collect_from_cell(cell), keys_file)
     display.print(f"{keys_file} holds the secrets of {cell.folder}. Keep it in another place.")
@@ -129,7 +129,8 @@ def setup(
 
 
 def _show_recovery_command(saved: Target, ssh_key: Path | None, display: Display) -> None:
-    command, key = "./qiaotou restore", shlex.quote(str(ssh_key.resolve())) if ssh_key else "FILE"
+    command = "./qiaotou restore"
+    key = shlex.quote(str(ssh_key.resolve())) if ssh_key else "FILE"
     if settings.is_in_container():
         command, key = "docker compose run --rm -T restore", "/dev/stdin < FILE"
     options = f"--live --keys {shlex.quote(saved.keys)}" + (f" --ssh-key {key}" if saved.ssh_key else "")

@@ -49,7 +49,7 @@ def rotate_key(cell: Cell) -> None:
     """Create a new encryption key, which is used from the next start on."""
     # A host that is still running could not read what a restarted one encrypts.
     check_all_stopped(cell, "A new key")
-    version = cell.rotate_sealing_key()
+    version = cell.secrets.rotate_sealing_key()
     click.echo(f"Key {version} is used from the next start on.")
     click.echo(adapt_commands(f"Restart the cell: {format_restart_command(cell.folder)}"))
     click.echo(f"Update the copy of the keys: {COMMAND} backup --keys FILE.")

@@ -4,7 +4,8 @@ from pathlib import Path
 
 from chassis.local_time import SHANGHAI
 from ops import settings
-from ops.cell import Cell, LostSecretsError
+from ops.cell import Cell
+from ops.cell_secrets import LostSecretsError
 from ops.commands.common import confirm
 from ops.errors import OperatorError
 from ops.recovery import access, keys, media, nameless, vote_keys
@@ -19,7 +20,7 @@ from ops.runtime.startup import delete_data, get_restore_marker, list_data_folde
 def read_seal(cell: Cell) -> str:
     """Return the secret that seals the cell's backups, or nothing if it has none."""
     try:
-        return cell.secrets().get(keys.SEAL, "")
+        return cell.secrets.read_all().get(keys.SEAL, "")
     except LostSecretsError:
         return ""
 
@@ -58,7 +59,7 @@ def restore_data(
         if replace:
             kept = {"prometheus": own_settings is not None, "media": not media.is_in(out)}
             delete_data(cell, keep=[name for name, is_kept in kept.items() if is_kept])
-            # Who was deleted, and access that has ended, must not come back with the backup.
+            # Keep the records of deleted persons and revoked access, so that the backup cannot revive them.
             left = period_keys.read_if_exists(cell)
             cell.reset_identity()
             period_keys.restore_from(cell, left)

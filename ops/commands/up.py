@@ -74,7 +74,7 @@ def up(
         if was_running := Supervisor(cell).is_running():
             _join_running_cell(cell, display, port)
         else:
-            cell.secrets()  # without them nothing can be started
+            cell.secrets.read_all()  # without them nothing can be started
             # Adopt those of the last start now: a start that fails must not become the last one.
             settings.save(cell, {})
             if warning := systemd.record_start(cell):
@@ -139,7 +139,7 @@ def _join_running_cell(cell: Cell, display: Display, port: int | None) -> None:
 
 
 def _finish(cell: Cell, display: Display) -> None:
-    """Install what the cell can do without, and let the last lines say if it is a copy."""
+    """Install the optional packages, and end with a notice if the cell is a trial copy."""
     install_optional_packages(display)
     if cell.is_trial:
         trial.show_notice(cell, display)

@@ -1,4 +1,4 @@
-"""Takes away again the access that was taken away after a backup; see `chassis.crypto.access_record`."""
+"""After a restore, revokes the access that had ended since the backup; see `chassis.crypto.access_record`."""
 
 from contextlib import closing, suppress
 from datetime import UTC, datetime, timedelta
@@ -54,7 +54,7 @@ def record_now(cell: Cell) -> None:
 def withdraw_again(
     cell: Cell, servers: Servers, display: Display, *, mode: str, backup: datetime | None
 ) -> None:
-    """Repeat in restored databases what the record knows, and say what it cannot know.
+    """Apply the access record to restored databases, and warn of the periods that it does not cover.
 
     `backup` is the time of the backup, if that is known. Raises: OperatorError.
     """
@@ -71,7 +71,8 @@ def withdraw_again(
             marked = int(output.splitlines()[-1])
     _show_withdrawn(accounts, departments, marked, display)
     for start, end in known.list_gaps(backup, datetime.now(UTC)):
-        first, last = None if start is None else _format(start), _format(end)
+        first = None if start is None else _format(start)
+        last = _format(end)
         display.warning(
             f"Missing: from {first or 'the backup'} to {last} (Beijing time). If access was taken away, a "
             "password changed or a case marked confidential in that period, this cell does not know it.",
@@ -91,9 +92,9 @@ def _revoke_tokens(cell: Cell, servers: Servers, known: AccessRecord) -> list[st
         for token in ended:
             sessions.revoke(token.token_hash)
     codes = {code for token in ended if (code := token.scope.get("department"))}
-    for code, password in select_department_passwords(cell.secrets()).items():
+    for code, password in select_department_passwords(cell.secrets.read_all()).items():
         if hash_grant(password) in known.ended:
-            cell.delete_secret(get_secret_name(name_department_user(code)))
+            cell.secrets.delete(get_secret_name(name_department_user(code)))
             codes.add(code)
     for code in codes:
         get_settings_path(cell, code).unlink(missing_ok=True)

@@ -53,7 +53,7 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
         return self
 
     def _end_passwords(self, earlier: dict[str, str]) -> KeyFile | None:
-        """Return the period keys, with the broker passwords that departments have lost since as ended."""
+        """Return the period keys, marking as ended the departments' passwords that only `earlier` has."""
         then, now = (select_department_passwords(each).values() for each in (earlier, self.secrets))
         if self.periods is None:
             return None
@@ -89,12 +89,12 @@ def select_department_passwords(secrets: dict[str, str]) -> dict[str, str]:
 
 def collect_from_cell(cell: Cell) -> Keys:
     """Return the current keys of a cell."""
-    cell.secret(SEAL)
+    cell.secrets.ensure(SEAL)
     settings = {path.stem: path.read_text(encoding="utf-8") for path in cell.departments.glob("*.env")}
     return Keys(
         cell=cell.name,
-        sealing_version=cell.sealing_version,
-        secrets=cell.secrets(),
+        sealing_version=cell.secrets.sealing_version,
+        secrets=cell.secrets.read_all(),
         departments=dict(sorted(settings.items())),
         periods=period_keys.read_if_exists(cell),
     )
@@ -185,7 +185,7 @@ def write(keys: Keys, path: Path, *, at: datetime | None = None) -> None:
 
 def install(keys: Keys, cell: Cell) -> None:
     """Install the keys and the departments' settings in an empty cell."""
-    cell.restore_secrets(keys.secrets, sealing_version=keys.sealing_version)
+    cell.secrets.restore(keys.secrets, sealing_version=keys.sealing_version)
     period_keys.restore_from(cell, keys.periods)
     for name, text in keys.departments.items():
         path = cell.departments / f"{Path(name).name}.env"
@@ -198,7 +198,7 @@ def restore_secrets(keys: Keys, cell: Cell) -> None:
     path = cell.shared / "secrets.json"
     if path.exists():
         path.replace(path.with_suffix(".damaged"))
-    cell.restore_secrets(keys.secrets, sealing_version=keys.sealing_version)
+    cell.secrets.restore(keys.secrets, sealing_version=keys.sealing_version)
     if period_keys.read_if_exists(cell) is None:
         period_keys.restore_from(cell, keys.periods)
     for name, text in keys.departments.items():
@@ -208,9 +208,9 @@ def restore_secrets(keys: Keys, cell: Cell) -> None:
 
 
 def _check_keys_match_cell(keys: Keys, cell: Cell) -> None:
-    if keys.sealing_version < cell.sealing_version:
+    if keys.sealing_version < cell.secrets.sealing_version:
         raise OperatorError(
-            f"The cell uses key {cell.sealing_version} for personal data, but this copy ends with key "
+            f"The cell uses key {cell.secrets.sealing_version} for personal data, but this copy ends with key "
             f"{keys.sealing_version}. Use a later one."
         )
     known = [path.read_text(encoding="utf-8") for path in cell.departments.glob("*.env")]

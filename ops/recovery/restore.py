@@ -11,7 +11,8 @@ import psycopg
 
 from chassis.data.migrate import list_revisions
 from ops import cell_file, settings
-from ops.cell import DATABASES, Cell, LostSecretsError
+from ops.cell import DATABASES, Cell
+from ops.cell_secrets import LostSecretsError
 from ops.department_list import DepartmentList
 from ops.errors import OperatorError
 from ops.program import RunningProgram, end_processes, get_base_environment, run_module
@@ -76,7 +77,7 @@ class Restore:
             vote_keys.install(self._cell, keys_file)
         self._cell.update_file(name=found.cell, mode=found.mode)
         if self._is_scratch:
-            self._cell.replace_secret_settings({})
+            self._cell.secrets.replace_settings({})
         else:
             if not self._cell.is_trial:
                 self._cell.restore_ports(found.ports)
@@ -236,7 +237,7 @@ def restore_secrets_only(cell: Cell, keys_file: Path) -> None:
     """Restore a cell's lost secrets, and change nothing else. Raises: OperatorError."""
     held = keys.read(keys_file)
     try:
-        known = cell.secrets()
+        known = cell.secrets.read_all()
     except LostSecretsError:
         keys.restore_secrets(held, cell)
         return
@@ -287,7 +288,7 @@ def check_cell_is_empty(cell: Cell, *, keeps_media: bool = False) -> None:
         raise OperatorError(
             "The cell is running. Add --replace to replace its data, or name another folder with --cell."
         )
-    if cell.has_data() or (any(cell.media.iterdir()) and not keeps_media) or cell.read_generated_secrets():
+    if cell.has_data() or (any(cell.media.iterdir()) and not keeps_media) or cell.secrets.read_generated():
         raise OperatorError(
             f"{cell.folder} is not empty. Name another folder with --cell, or delete its data with --replace."
         )

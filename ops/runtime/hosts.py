@@ -71,7 +71,7 @@ def join(cell: Cell, shared: Path, address: str) -> None:
             f"This user finds no cell in {shared}. Run ./qiaotou hosts share on the first host, mount its "
             "folder here, and use the same user id."
         )
-    if cell.shared != shared and (cell.read_generated_secrets() or cell.known_mode):
+    if cell.shared != shared and (cell.secrets.read_generated() or cell.known_mode):
         raise OperatorError(f"{cell.folder} holds another cell. Name a new folder with --cell.")
     _check_stopped(cell)
     _check_own_address(address)

@@ -6,7 +6,8 @@ from pathlib import Path
 import msgspec
 
 from chassis.crypto.period_keys import KeyFile, PeriodKeys, generate_file, read, replace
-from ops.cell import Cell, LostSecretsError
+from ops.cell import Cell
+from ops.cell_secrets import LostSecretsError
 
 _VARIABLE = "QIAOTOU_PERIOD_KEYS"
 

@@ -141,13 +141,16 @@ def build_person_key_variables(cell: Cell) -> dict[str, str]:
 
 def format_sealing_keys(cell: Cell) -> str:
     """Return every key for personal data of the cell, as `1:<hex>,2:<hex>`."""
-    versions = range(1, cell.sealing_version + 1)
+    versions = range(1, cell.secrets.sealing_version + 1)
     return ",".join(f"{version}:{_derive_key(cell, f'sealing key {version}')}" for version in versions)
 
 
 def _derive_pending_keys(cell: Cell) -> str:
-    """Derive them one way from the keys for personal data, so that they are rotated and kept with those."""
-    secrets = {each: cell.secret(f"sealing key {each}") for each in range(1, cell.sealing_version + 1)}
+    """Derive the keys of pending commands from the sealing keys, so that they share rotation and backup."""
+    secrets = {
+        each: cell.secrets.ensure(f"sealing key {each}")
+        for each in range(1, cell.secrets.sealing_version + 1)
+    }
     return ",".join(
         f"{version}:{hashlib.sha256(f'pending key {secret}'.encode()).hexdigest()}"
         for version, secret in secrets.items()
@@ -155,12 +158,12 @@ def _derive_pending_keys(cell: Cell) -> str:
 
 
 def _derive_staff_key(cell: Cell) -> str:
-    """Derive it one way from an existing secret, so that every copy of a cell's keys stays complete."""
-    return hashlib.sha256(f"staff key {cell.secret('index key')}".encode()).hexdigest()
+    """Derive the staff key from the index key, so that existing copies of a cell's keys stay complete."""
+    return hashlib.sha256(f"staff key {cell.secrets.ensure('index key')}".encode()).hexdigest()
 
 
 def _derive_key(cell: Cell, name: str) -> str:
-    return hashlib.sha256(cell.secret(name).encode()).hexdigest()
+    return hashlib.sha256(cell.secrets.ensure(name).encode()).hexdigest()
 
 
 def _build_service_program(cell: Cell, servers: Servers, name: str, mode: str, wiring: Wiring) -> Program:
@@ -200,7 +203,7 @@ def _build_gateway_program(cell: Cell, servers: Servers, name: str, mode: str, w
         | {
             "QIAOTOU_HTTP_BIND": f"{cell.host_address or wiring.host}:{cell.ports['gateway']}",
             "QIAOTOU_METRICS_DIR": str(cell.run),
-            "QIAOTOU_FILE_KEY": cell.secret("file links"),
+            "QIAOTOU_FILE_KEY": cell.secrets.ensure("file links"),
             "QIAOTOU_PENDING_KEYS": _derive_pending_keys(cell),
             "QIAOTOU_LIVE_SOCKET": str(cell.live_socket),
             "QIAOTOU_SAMPLES_JOURNAL": str(cell.samples_journal),

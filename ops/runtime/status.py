@@ -41,7 +41,7 @@ class Component(msgspec.Struct, frozen=True, kw_only=True):
 
 def list_components(cell: Cell) -> list[Component]:
     """Return the components of a cell, the servers first. Raises: OperatorError if its secrets are lost."""
-    cell.secrets()
+    cell.secrets.read_all()
     servers = Servers(cell)
     known = Supervisor(cell).processes()
     found = [
@@ -103,8 +103,8 @@ def check_alarms(port: int) -> tuple[bool, str]:
         return False, NO_ANSWER
     if have_queues_stopped(values):
         return False, "its queues have stopped: restart it, see docs/runbook/broker-alarm.md"
-    ringing = [name for metric, name in BROKER_ALARMS.items() if values.get(metric)]
-    return not ringing, f"takes no messages: {', '.join(ringing)}" if ringing else ""
+    alarms = [name for metric, name in BROKER_ALARMS.items() if values.get(metric)]
+    return not alarms, f"takes no messages: {', '.join(alarms)}" if alarms else ""
 
 
 def is_healthy(cell: Cell, name: str) -> bool:

@@ -43,7 +43,7 @@ class BrokerAccess:
         """Change the password of a department's user and close its connections. Raises: OperatorError."""
         user = name_department_user(code)
         old = self._broker.url(user)
-        self._cell.delete_secret(get_secret_name(user))
+        self._cell.secrets.delete(get_secret_name(user))
         self._broker.import_definitions()
         self._close(user)
         if accepts_login(old) or not accepts_login(self._broker.url(user)):
@@ -58,7 +58,7 @@ class BrokerAccess:
         self._close(user)
         if accepts_login(old):
             raise OperatorError(f"The broker still accepts {user}. Try again.")
-        self._cell.delete_secret(get_secret_name(user))
+        self._cell.secrets.delete(get_secret_name(user))
 
     def _close(self, user: str) -> None:
         """Close a user's connections, by force where the client does not respond. Raises: OperatorError."""

@@ -130,7 +130,7 @@ def read_district_authorities(values: Mapping[str, str]) -> str:
 
 def load_authority(cell: Cell) -> certificates.Authority:
     """Return the cell's authority, whose secret is created on first use."""
-    return certificates.Authority(cell.secret("broker authority"))
+    return certificates.Authority(cell.secrets.ensure("broker authority"))
 
 
 def get_certificate_path(cell: Cell) -> Path:

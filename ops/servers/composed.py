@@ -48,6 +48,7 @@ def read_password() -> str:
 def save_password(cell: Cell) -> None:
     """Save the superuser's password among the secrets, so that a backup can be restored without `.env`."""
     if is_composed():
-        cell.restore_secrets(
-            cell.secrets() | {"postgres": read_password()}, sealing_version=cell.sealing_version
+        cell.secrets.restore(
+            cell.secrets.read_all() | {"postgres": read_password()},
+            sealing_version=cell.secrets.sealing_version,
         )

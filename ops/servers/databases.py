@@ -160,7 +160,7 @@ class Databases:
     def _build_url(self, database: str, role: str) -> str:
         """Return the URL with which a role connects to the database of this name."""
         host = _read_host_and_port(self._admin_url)
-        password = quote(self._cell.secret(f"database:{role}"), safe="")
+        password = quote(self._cell.secrets.ensure(f"database:{role}"), safe="")
         params = parse_qsl(urlsplit(self._admin_url).query, keep_blank_values=True)
         # Encoded also because a comma separates the relay's databases.
         query = urlencode([(name, value) for name, value in params if name not in _OF_THE_LOGIN])
@@ -199,7 +199,7 @@ class Databases:
             else "CREATE ROLE {} LOGIN NOSUPERUSER NOCREATEDB NOCREATEROLE PASSWORD {}"
         )
         connection.execute(
-            ensured.format(_to_identifier(name), sql.Literal(self._cell.secret(f"database:{role}")))
+            ensured.format(_to_identifier(name), sql.Literal(self._cell.secrets.ensure(f"database:{role}")))
         )
         for setting, value in _PLANNING.items():
             change = sql.SQL("ALTER ROLE {} SET {} = {}")

@@ -107,7 +107,7 @@ class ExternalBroker:
         self._request("POST", "/api/definitions", {"permissions": content["permissions"]})
 
     def _get_password(self, user: str) -> str:
-        return self._cell.secret(f"broker:{user}")
+        return self._cell.secrets.ensure(f"broker:{user}")
 
     def _request(
         self, method: str, path: str, content: definitions.Entry | None = None, *, or_absent: bool = False

@@ -74,7 +74,7 @@ class PostgresServer:
     @property
     def url(self) -> str:
         """The URL of the superuser."""
-        password = self._cell.secret("postgres")
+        password = self._cell.secrets.ensure("postgres")
         return f"postgresql://{SUPERUSER}:{password}@{LOOPBACK}:{self._cell.ports['postgres']}/postgres"
 
     @property
@@ -164,7 +164,7 @@ class PostgresServer:
         shutil.rmtree(data, ignore_errors=True)
         without_checksums = ["--no-data-checksums"] if self.major() >= _CHECKSUMS_BY_DEFAULT else []
         password = self._home / "password"
-        password.write_text(self._cell.secret("postgres"))
+        password.write_text(self._cell.secrets.ensure("postgres"))
         password.chmod(0o644)  # only this user can enter the folder
         made = subprocess.run(
             [

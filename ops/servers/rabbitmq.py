@@ -94,7 +94,7 @@ class RabbitNode:
 
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell."""
-        password, port = self._cell.secret(f"broker:{user}"), self._cell.ports["amqp"]
+        password, port = self._cell.secrets.ensure(f"broker:{user}"), self._cell.ports["amqp"]
         return f"amqp://{user}:{password}@{LOOPBACK}:{port}/{self._cell.name}"
 
     def prepare(self) -> tuple[Program, Program]:
@@ -115,7 +115,7 @@ class RabbitNode:
         unfinished = self._last_start.with_suffix(".unfinished")
         unfinished.write_text(json.dumps([str(self._programs.script), self._programs.search_path]))
         unfinished.replace(self._last_start)
-        self._write(".erlang.cookie", self._cell.secret("erlang cookie"), mode=0o400)
+        self._write(".erlang.cookie", self._cell.secrets.ensure("erlang cookie"), mode=0o400)
         plugins, configuration = f"[{','.join(self._plugins)}].\n", self._format_configuration()
         configuration += self._prepare_tls()
         self._write("enabled_plugins", plugins)

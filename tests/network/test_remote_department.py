@@ -95,7 +95,7 @@ def test_the_example_with_kombu_alone_signs_an_order(district: District) -> None
 
 def test_the_cells_own_users_are_refused_from_there(district: District) -> None:
     for user in topology.list_process_users():
-        login = f"{user.name}:{district.cell.secret(f'broker:{user.name}')}"
+        login = f"{user.name}:{district.cell.secrets.ensure(f'broker:{user.name}')}"
         script = f"QIAOTOU_AMQP_URI=amqps://{login}@${{QIAOTOU_AMQP_URI#*@}} {KIT} reconcile"
         assert "Login was refused" in district.remotely(script, succeeds=False)
 

@@ -33,7 +33,7 @@ def write_archives(cell: Cell, out: Path, keys_file: Path) -> None:
     (out / "manifest.json").unlink()
     files = {str(each.relative_to(out)): manifest.digest_file(each) for each in list_files_below(out)}
     made = replace(made, format="qiaotou-backup/1", files=files)
-    (out / "manifest.json").write_bytes(made.with_seal(cell.secret(keys.SEAL)).encode())
+    (out / "manifest.json").write_bytes(made.with_seal(cell.secrets.ensure(keys.SEAL)).encode())
 
 
 def _pack(folder: Path, archive: Path) -> None:

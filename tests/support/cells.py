@@ -173,7 +173,7 @@ def _start(cell: Cell, *, mode: str, wiring: Wiring) -> None:
     A cell with data gets the ordinary start and one attempt: that start is what its test is about.
     """
     display = Display(quiet=True)
-    if cell.secrets() or mode == PRODUCTION or read_servers_from_environment():
+    if cell.secrets.read_all() or mode == PRODUCTION or read_servers_from_environment():
         Startup(cell, display, mode=mode, wiring=wiring).run()
         return
     startup = TemplateStartup(cell, display, mode=mode, wiring=wiring)

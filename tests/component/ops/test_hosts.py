@@ -35,7 +35,7 @@ def single(tmp_path: Path) -> Cell:
     cell = Cell(tmp_path / "first")
     settings.save(cell, {"DATABASE_URL": "postgresql://a:b@db.invalid", "AMQP_URI": "amqp://a:b@mq.invalid"})
     cell.save_mode("production")
-    cell.rotate_sealing_key()
+    cell.secrets.rotate_sealing_key()
     period_keys.ensure_file(cell)
     DepartmentList(cell).remove("CGJ")
     (cell.media / "photo").write_text("a lamp")
@@ -81,7 +81,7 @@ def test_both_hosts_are_the_cell_that_was_shared(single: Cell, storage: Path) ->
 
 def test_a_password_that_one_host_revokes_is_not_brought_back_by_the_other(pair: Pair) -> None:
     old = definitions.build_for_cell(pair[1], ("ZJJ",))
-    pair[0].delete_secret("broker:department.ZJJ")
+    pair[0].secrets.delete("broker:department.ZJJ")
     assert (
         definitions.build_for_cell(pair[0], ("ZJJ",)) == definitions.build_for_cell(pair[1], ("ZJJ",)) != old
     )
@@ -123,7 +123,7 @@ def test_sharing_needs_an_address_an_empty_folder_and_external_servers(single: C
 
 def test_no_cell_is_replaced_by_joining_or_deleted_by_one_host(pair: Pair, storage: Path) -> None:
     other = Cell(storage.parent / "other")
-    other.secret("index key")
+    other.secrets.ensure("index key")
     with pytest.raises(OperatorError, match="holds another cell"):
         hosts.join(other, storage, SECOND)
     with pytest.raises(OperatorError, match="Other hosts"):

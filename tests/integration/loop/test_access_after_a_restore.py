@@ -94,7 +94,9 @@ def prepare(desk, folder):
         add_factor(connection, before.ids["lost-phone"])
     before.tokens = {code: tokens.issue(before.sessions, code) for code in ("CGJ", "MZJ")}
     before.tokens["app"] = tokens.issue_key(before.sessions, "city-app")
-    before.passwords = {code: folder.secret(f"broker:department.{code}") for code in ("CGJ", "MZJ", "SWJ")}
+    before.passwords = {
+        code: folder.secrets.ensure(f"broker:department.{code}") for code in ("CGJ", "MZJ", "SWJ")
+    }
     for code in before.passwords:
         (folder.departments / f"{code}.env").touch()
     (before.marked, before.order), before.lifted = dispatch(desk), report(desk)
@@ -207,7 +209,9 @@ def test_revoked_tokens_keys_and_broker_passwords_stay_revoked(restored, folder)
     valid = SqlSessions(restored.desk._database).list_grants().values()
     assert [each.display_name for each in valid] == ["MZJ"]
     same = [
-        code for code, old in restored.passwords.items() if folder.secret(f"broker:department.{code}") == old
+        code
+        for code, old in restored.passwords.items()
+        if folder.secrets.ensure(f"broker:department.{code}") == old
     ]
     assert same == sorted(each.stem for each in folder.departments.iterdir()) == ["MZJ", "SWJ"]
     assert "stays revoked: CGJ." in restored.said

@@ -64,7 +64,7 @@ class Station:
 
     def _administrator(self) -> str:
         # rabbitmqctl would read a password that begins with a dash as options.
-        name, password = "administrator", f"x{self.cell.secret('administrator')}"
+        name, password = "administrator", f"x{self.cell.secrets.ensure('administrator')}"
         node = self.node()
         if name not in node._list_users():
             node.ctl("add_user", name, password)

@@ -108,7 +108,7 @@ def test_a_container_listens_where_the_others_reach_it(
     assert {each["QIAOTOU_METRICS_HOST"] for each in became} == {"0.0.0.0"}  # noqa: S104 - its own network
     assert {each["QIAOTOU_METRICS_PORT"] for each in became} == {"9100"}
     (key,) = (each["QIAOTOU_FILE_KEY"] for each in became if "QIAOTOU_FILE_KEY" in each)
-    assert key == cell.secret("file links")
+    assert key == cell.secrets.ensure("file links")
     assert len(key) >= MIN_KEY_CHARACTERS
     assert len({each["QIAOTOU_AMQP_URI"] for each in became}) == len(became)
 

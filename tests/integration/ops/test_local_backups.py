@@ -68,7 +68,7 @@ def test_the_repository_has_no_media_no_keys_and_no_readable_word(cell: Cell) ->
         repository = connection.open_repository()
         repository.download(repository.list_snapshots()[-1], connection.folder / "backup")
         opened, stored = read_files(connection.folder / "backup"), read_files(cell.folder / BACKUPS)
-        secrets = [each.encode() for each in (connection.target.password, *cell.secrets().values())]
+        secrets = [each.encode() for each in (connection.target.password, *cell.secrets.read_all().values())]
     assert (WORDS.encode() in opened, WORDS.encode() in stored, PHOTO in opened) == (True, False, False)
     assert not any(each in opened or each in stored for each in secrets)
     assert not cell.backup_record.with_name(backup_records.OFFSITE).exists()

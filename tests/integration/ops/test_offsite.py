@@ -124,7 +124,7 @@ def test_a_full_target_is_no_success_and_recovers(cell: Cell, tmp_path: Path) ->
 
     back_up(cell, QUIET)
     before = cell.backup_record.read_text()
-    cell.secret("made since")
+    cell.secrets.ensure("made since")
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(Repository, "_call", on_a_full_disk)
         with pytest.raises(OperatorError, match="seems to be full"):
@@ -186,13 +186,13 @@ def test_a_trial_copy_has_the_data_but_neither_channels_nor_ports(
             assert ("it sends nothing" in said, "--take-over" in said) == (True, False)
             assert (copy.is_trial, (copy.media / "photo").read_bytes()) == (True, b"then")
             assert settings.load_saved(copy) == {"QIAOTOU_MEDIA_DAYS": "400"}
-            assert "mail.invalid" not in str(copy.secrets())
+            assert "mail.invalid" not in str(copy.secrets.read_all())
             assert set(Cell(copy.folder).ports.values()).isdisjoint(cell.ports.values())
 
 
 def test_the_keys_are_kept_up_to_date_while_the_repository_is_away(cell: Cell, tmp_path: Path) -> None:
     shutil.rmtree(tmp_path / "repository")
-    cell.secret("made while it was away")
+    cell.secrets.ensure("made while it was away")
     with pytest.raises(OperatorError, match="is mounted"):
         back_up(cell, QUIET)
     assert "made while it was away" in keys.read(tmp_path / "keys" / target.KEYS).secrets

@@ -27,7 +27,7 @@ def test_a_command_says_that_the_cell_is_not_running(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     folder = tmp_path / "cell"
-    Cell(folder).secret("postgres")
+    Cell(folder).secrets.ensure("postgres")
     name, *arguments = command
     ran = CliRunner().invoke(main, [name, "--cell", str(folder), *arguments])
     assert isinstance(ran.exception, SystemExit), ran.exception

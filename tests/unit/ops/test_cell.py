@@ -72,20 +72,20 @@ def test_a_port_is_below_those_that_the_system_gives_to_clients() -> None:
 
 
 def test_a_secret_is_random_kept_and_for_its_owner_alone(cell: Cell, tmp_path: Path) -> None:
-    secret = cell.secret("postgres")
+    secret = cell.secrets.ensure("postgres")
     assert len(secret) >= 32
-    assert Cell(cell.folder).secret("postgres") == secret
-    assert Cell(tmp_path / "other").secret("postgres") != secret
-    assert cell.secret("erlang cookie") != secret
+    assert Cell(cell.folder).secrets.ensure("postgres") == secret
+    assert Cell(tmp_path / "other").secrets.ensure("postgres") != secret
+    assert cell.secrets.ensure("erlang cookie") != secret
     assert stat.S_IMODE((cell.folder / "secrets.json").stat().st_mode) == 0o600
 
 
 def test_a_forgotten_secret_is_another_one_the_next_time(cell: Cell) -> None:
-    old, other = cell.secret("broker:department.CGJ"), cell.secret("broker:department.GAF")
-    cell.delete_secret("broker:department.CGJ")
-    assert cell.secret("broker:department.CGJ") != old
-    assert cell.secret("broker:department.GAF") == other
-    cell.delete_secret("nobody's")
+    old, other = cell.secrets.ensure("broker:department.CGJ"), cell.secrets.ensure("broker:department.GAF")
+    cell.secrets.delete("broker:department.CGJ")
+    assert cell.secrets.ensure("broker:department.CGJ") != old
+    assert cell.secrets.ensure("broker:department.GAF") == other
+    cell.secrets.delete("nobody's")
 
 
 @pytest.mark.parametrize("folder", ["run", "log", "media", "departments"])

@@ -266,7 +266,7 @@ def test_the_management_api_of_the_next_node_is_used_when_one_is_down(
 def test_processes_are_given_every_node_and_departments_the_first(tmp_path: Path) -> None:
     cell = Cell(tmp_path / "cell")
     broker = ExternalBroker(cell, CODES, "amqp://admin:a;b@one.test:5673/;amqps://admin:a;b@two.test;")
-    login = f"intake:{cell.secret('broker:intake')}"
+    login = f"intake:{cell.secrets.ensure('broker:intake')}"
     first, second = f"amqp://{login}@one.test:5673/{cell.name}", f"amqps://{login}@two.test/{cell.name}"
     assert broker.url("intake") == f"{first};{second}"
     assert _build_external_broker_url(broker.url("intake"), None) == first

@@ -18,12 +18,12 @@ PASSWORD = "broker:department.CGJ"
 
 
 def add_department(cell: Cell, code: str = "LYJ") -> None:
-    password = cell.secret(f"broker:department.{code}")
+    password = cell.secrets.ensure(f"broker:department.{code}")
     (cell.departments / f"{code}.env").write_text(f"export QIAOTOU_AMQP_URI={password}\n")
 
 
 def remove_department(cell: Cell) -> None:
-    cell.delete_secret(PASSWORD)
+    cell.secrets.delete(PASSWORD)
     (cell.departments / "CGJ.env").unlink()
 
 
@@ -33,11 +33,11 @@ def rotate_department(cell: Cell) -> None:
 
 
 CHANGES: dict[str, Callable[[Cell], object]] = {
-    "first start": lambda cell: cell.secret("erlang cookie"),
+    "first start": lambda cell: cell.secrets.ensure("erlang cookie"),
     "department add": add_department,
     "department rotate": rotate_department,
     "department remove": remove_department,
-    "people rotate-key": Cell.rotate_sealing_key,
+    "people rotate-key": lambda cell: cell.secrets.rotate_sealing_key(),
 }
 
 
@@ -96,19 +96,19 @@ def test_a_new_key_after_a_restore_does_not_replace_that_of_a_later_backup(
     cell: Cell, file: Path, tmp_path: Path
 ) -> None:
     first, _ = back_up(cell, file)
-    cell.rotate_sealing_key()
+    cell.secrets.rotate_sealing_key()
     second, held = back_up(cell, file)
     restored = Cell(tmp_path / "restored")
     keys.install(keys.read(file).for_backup(first), restored)
-    restored.rotate_sealing_key()
+    restored.secrets.rotate_sealing_key()
     back_up(restored, file)
-    assert restored.secret("sealing key 2") != held.secrets["sealing key 2"]
+    assert restored.secrets.ensure("sealing key 2") != held.secrets["sealing key 2"]
     assert keys.read(file).for_backup(second).secrets == held.secrets
 
 
 @pytest.mark.parametrize("change", CHANGES)
 def test_a_broker_password_that_a_later_backup_lacks_has_ended(cell: Cell, file: Path, change: str) -> None:
-    (first, _), password = back_up(cell, file), cell.secret(PASSWORD)
+    (first, _), password = back_up(cell, file), cell.secrets.ensure(PASSWORD)
     CHANGES[change](cell)
     back_up(cell, file)
     is_gone = change in {"department rotate", "department remove"}
@@ -143,7 +143,7 @@ def test_the_file_of_another_cell_is_refused(
 ) -> None:
     before, other = file.read_bytes(), Cell(tmp_path / "other" / "cell")
     if has_same_secrets:
-        other.restore_secrets(cell.secrets(), sealing_version=1)
+        other.secrets.restore(cell.secrets.read_all(), sealing_version=1)
         period_keys.ensure_file(other)
     with pytest.raises(OperatorError, match="not this cell's"):
         back_up(other, file)

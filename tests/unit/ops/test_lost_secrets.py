@@ -16,7 +16,7 @@ OFFICE = "broker:department.CGJ"
 def cell(tmp_path: Path) -> Cell:
     """A cell that has been started, with a department's settings."""
     made = Cell(tmp_path / "cell")
-    made.secret("postgres")
+    made.secrets.ensure("postgres")
     _employ(made)
     return made
 
@@ -29,7 +29,7 @@ def copy(cell: Cell) -> Path:
 
 
 def _employ(cell: Cell) -> None:
-    uri = f"amqp://department.CGJ:{cell.secret(OFFICE)}@127.0.0.1:5672/qiaotou"
+    uri = f"amqp://department.CGJ:{cell.secrets.ensure(OFFICE)}@127.0.0.1:5672/qiaotou"
     (cell.departments / "CGJ.env").write_text(f"export QIAOTOU_AMQP_URI={uri}\n")
 
 
@@ -53,16 +53,16 @@ def test_the_cause_is_named_with_the_next_step(cell: Cell, command: str, left: s
 
 
 def test_secrets_alone_come_back_from_their_copy(cell: Cell, copy: Path) -> None:
-    before = cell.secrets()
+    before = cell.secrets.read_all()
     (cell.folder / "secrets.json").unlink()
     assert "has its secrets again" in run(cell, "restore", "--keys", str(copy))
-    assert Cell(cell.folder).secrets() == before
+    assert Cell(cell.folder).secrets.read_all() == before
 
 
 def test_secrets_that_are_there_are_never_replaced(cell: Cell, copy: Path) -> None:
-    new = cell.secret("newer than the copy")
+    new = cell.secrets.ensure("newer than the copy")
     assert "has its secrets" in run(cell, "restore", "--keys", str(copy), expect=1)
-    assert cell.secret("newer than the copy") == new
+    assert cell.secrets.ensure("newer than the copy") == new
 
 
 def test_the_secrets_of_another_cell_are_refused(cell: Cell, copy: Path, tmp_path: Path) -> None:
@@ -74,13 +74,13 @@ def test_the_secrets_of_another_cell_are_refused(cell: Cell, copy: Path, tmp_pat
 
 
 def test_a_copy_from_before_a_new_key_is_refused(cell: Cell, copy: Path) -> None:
-    cell.rotate_sealing_key()
+    cell.secrets.rotate_sealing_key()
     later = copy.with_name("later.json")
     run(cell, "backup", "--keys", str(later))
     (cell.folder / "secrets.json").unlink()
     assert "Use a later one" in run(cell, "restore", "--keys", str(copy), expect=1)
     run(cell, "restore", "--keys", str(later))
-    assert "sealing key 2" in cell.secrets()
+    assert "sealing key 2" in cell.secrets.read_all()
 
 
 def test_an_empty_cell_has_no_secrets_to_copy_or_to_put_back(tmp_path: Path, copy: Path) -> None:

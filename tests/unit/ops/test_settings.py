@@ -92,7 +92,7 @@ def test_a_secret_travels_with_the_keys_only(cell):
     assert b"hush" not in settings.encode_for_backup(cell) + (cell.folder / "cell.json").read_bytes()
     assert "hush" in keys.collect_from_cell(cell).secrets.values()
     run(cell, "unset", KEY)
-    assert "hush" not in cell.secrets().values()
+    assert "hush" not in cell.secrets.read_all().values()
 
 
 @pytest.mark.parametrize(
@@ -116,7 +116,7 @@ def test_a_restore_keeps_newer_settings_and_leaves_the_originals_broker_alone(ce
     cell.save_process_counts({"intake": 2})
     target = Cell(tmp_path / "restored")
     settings.save(target, {KEY: "new"})
-    target.secret("postgres")
+    target.secrets.ensure("postgres")
     target.reset_identity()
     check_cell_is_empty(target)
     keys.install(keys.collect_from_cell(cell), target)

@@ -116,7 +116,7 @@ def _make_node_folder(path: Path, cookie: str) -> Cell:
     folder = Cell(path)
     delete_data(folder)
     folder.reset_identity()
-    folder.restore_secrets({"erlang cookie": cookie}, sealing_version=1)
+    folder.secrets.restore({"erlang cookie": cookie}, sealing_version=1)
     return Cell(path)
 
 

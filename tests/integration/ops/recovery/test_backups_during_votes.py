@@ -178,7 +178,7 @@ def test_the_keys_from_after_the_count_open_no_ballot(history: History) -> None:
     assert stat.S_IMODE((history.folder / "keys-then" / VOTE_KEYS).stat().st_mode) == 0o600
     places = [history.folder / name for name in ("keys", "single-keys", "single")]
     assert [each for each in (*places, history.cell.folder) if has_key(read_files(each), history.key)] == []
-    for secret in history.cell.secrets().values():
+    for secret in history.cell.secrets.read_all().values():
         with pytest.raises(InvalidTag):
             unseal(history.sealed[0], VOTE, (secret.encode() * 64)[:64])
     assert not any_in(read_files(history.folder / "keys-then"), TRACES)

@@ -155,8 +155,8 @@ def made() -> Iterator[Made]:
         (cell.media / "incoming").mkdir()
         (cell.media / "incoming" / "half").write_bytes(b"half a photo")
         (cell.departments / "CGJ.env").write_text("export QIAOTOU_TOKEN=known-to-them\n")
-        cell.secret("sealing key 1")
-        cell.secret("signing key")
+        cell.secrets.ensure("sealing key 1")
+        cell.secrets.ensure("signing key")
         out, kept = folder / "out", folder / "keys.json"
         write_archives(cell, out, kept)
         yield Made(cell, out, kept)
@@ -277,7 +277,7 @@ def test_keys_settings_and_media_are_those_of_before(made: Made, restored: tuple
 
 def test_the_data_hold_no_secret_and_the_keys_are_for_their_owner_alone(made: Made) -> None:
     written = b"".join(path.read_bytes() for path in made.out.rglob("*") if path.is_file())
-    for name, secret in made.cell.secrets().items():
+    for name, secret in made.cell.secrets.read_all().items():
         assert secret.encode() not in written, name
     for derived in (derive_signing_key(made.cell), format_sealing_keys(made.cell).removeprefix("1:")):
         assert derived.encode() not in written
@@ -300,23 +300,23 @@ def test_one_file_of_keys_serves_the_backups_before_and_after_a_new_token(
 
 
 def test_a_cell_that_holds_something_is_not_restored_into(made: Made, elsewhere: Cell) -> None:
-    elsewhere.secret("anything")
-    before = elsewhere.secrets()
+    elsewhere.secrets.ensure("anything")
+    before = elsewhere.secrets.read_all()
     with pytest.raises(OperatorError, match="not empty"):
         Restore(elsewhere, QUIET).run(made.out, made.keys)
-    assert elsewhere.secrets() == before
+    assert elsewhere.secrets.read_all() == before
 
 
 def test_what_a_cell_holds_is_thrown_away_where_that_is_meant_alone(made: Made, elsewhere: Cell) -> None:
-    elsewhere.secret("anything")
+    elsewhere.secrets.ensure("anything")
     asked = ["--cell", str(elsewhere.folder), str(made.out), "--keys", str(made.keys), "--replace", "--live"]
     declined = CliRunner().invoke(restore, asked, input="n\n")
     assert declined.exit_code == 1
     assert re.search(r"backup of \d{4}-\d\d-\d\d \d\d:\d\d .* Continue", declined.output)
-    assert "anything" in elsewhere.secrets()
+    assert "anything" in elsewhere.secrets.read_all()
     ran = CliRunner().invoke(restore, [*asked, "--yes"])
     assert ran.exit_code == 0, ran.output
-    assert "anything" not in elsewhere.secrets()
+    assert "anything" not in elsewhere.secrets.read_all()
     assert (elsewhere.media / PHOTO).read_bytes() == b"a photo"
 
 
@@ -329,7 +329,7 @@ def other(restored: tuple[Cell, Servers]) -> Iterator[Other]:
     cell, servers = restored
     folder, own = temporary_cell(cell.folder.name)
     own.update_file(name=cell.name)
-    own.restore_secrets(cell.secrets(), sealing_version=cell.sealing_version)
+    own.secrets.restore(cell.secrets.read_all(), sealing_version=cell.secrets.sealing_version)
     held = folder / own.folder.name / "rabbitmq" / "mnesia" / "queues"
     held.parent.mkdir(parents=True)
     held.touch()
@@ -407,7 +407,7 @@ def test_a_restore_that_was_broken_off_is_not_started(elsewhere: Cell) -> None:
 def refused(elsewhere: Cell, out: Path, keys_file: Path, match: str) -> None:
     with pytest.raises(OperatorError, match=match):
         Restore(elsewhere, QUIET).run(out, keys_file)
-    assert elsewhere.secrets() == {}
+    assert elsewhere.secrets.read_all() == {}
     assert not (elsewhere.folder / "postgres" / "data").exists()
     assert not get_restore_marker(elsewhere).exists()
 
@@ -467,11 +467,11 @@ def forge(out: Path, known: Manifest, seal: str, changed: dict[str, Any]) -> Non
 def kept(cell: Cell, out: Path, keys_file: Path, match: str) -> None:
     """Ask for the cell to be replaced; it is refused, and the cell is what it was."""
     asked = ["--cell", str(cell.folder), str(out), "--keys", str(keys_file), "--replace", "--yes", "--live"]
-    before = cell.secrets()
+    before = cell.secrets.read_all()
     with pytest.raises(OperatorError, match=match):
         CliRunner().invoke(restore, asked, catch_exceptions=False)
     assert "anything" in before
-    assert cell.secrets() == before
+    assert cell.secrets.read_all() == before
     assert (cell.media / PHOTO).read_bytes() == b"an older photo"
 
 
@@ -479,7 +479,7 @@ def test_nothing_is_thrown_away_for_a_backup_that_does_not_fit(
     made: Made, elsewhere: Cell, copied: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Seen failing: with the hashes alone checked before the cell is emptied."""
-    elsewhere.secret("anything")
+    elsewhere.secrets.ensure("anything")
     (elsewhere.media / PHOTO).parent.mkdir(parents=True)
     (elsewhere.media / PHOTO).write_bytes(b"an older photo")
     within = elsewhere.departments / "keys.json"

@@ -38,7 +38,7 @@ def backup(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
         ports={},
         files=dict.fromkeys(manifest.NEEDED, FileDigest(0, "")),
     )
-    (tmp_path / manifest.NAME).write_bytes(made.with_seal(own.secret(keys.SEAL)).encode())
+    (tmp_path / manifest.NAME).write_bytes(made.with_seal(own.secrets.ensure(keys.SEAL)).encode())
     monkeypatch.setattr(restore, "restore_data", Mock())
     return [str(tmp_path), "--keys", str(tmp_path / "keys.json")]
 
@@ -62,7 +62,7 @@ def test_the_answer_and_the_folder_decide(
 ) -> None:
     another = Cell(tmp_path / "another")
     another.save_mode("production")
-    another.secret(keys.SEAL)
+    another.secrets.ensure(keys.SEAL)
     trial.mark(Cell(shutil.copytree(tmp_path / "own", tmp_path / "copy")), live_command="./qiaotou restore")
     expected = {"--yes": without_answer, "--live": live, "--trial": copy}[answer]
     assert expected in " ".join(run(tmp_path / folder, "restore", *backup, "--replace", answer).split())

@@ -50,10 +50,10 @@ def test_no_channel_is_among_the_settings_of_a_copy() -> None:
 def test_a_copy_stores_no_outward_setting_of_its_backup(copy: Cell, tmp_path: Path) -> None:
     live = Cell(tmp_path / "live")
     settings.save(live, LIVE | KEPT)
-    copy.restore_secrets(live.secrets(), sealing_version=1)
+    copy.secrets.restore(live.secrets.read_all(), sealing_version=1)
     assert settings.restore(copy, settings.encode_for_backup(live)) == []
     assert settings.load_saved(copy) == KEPT
-    assert OUTSIDE not in f"{copy.secrets()} {copy.file}"
+    assert OUTSIDE not in f"{copy.secrets.read_all()} {copy.file}"
 
 
 def test_neither_the_shell_nor_an_edited_file_gives_a_process_a_way_out(
