@@ -1,4 +1,4 @@
-"""Folds the ways to write one text into one, for comparing. What is stored or shown stays as it was typed."""
+"""Normalises text for comparison. What is stored or shown stays as it was typed."""
 
 import re
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ _NOT_OF_NAME = re.compile(rf"[\s·{SEPARATORS}]+")
 
 
 def fold_width(text: str) -> str:
-    """Return a text in plain width and without invisible marks: for numbers and codes, whose case counts."""
+    """Convert full-width characters and remove invisible ones. Case is kept, as numbers and codes need."""
     return normalize("NFKC", _INVISIBLE.sub("", text))
 
 
@@ -56,7 +56,7 @@ def _build_classes() -> dict[int, str]:
 
 
 def _iter_groups() -> Iterator[str]:
-    """Yield the characters that fold alike. Asking OpenCC itself would cost each process 7 MB."""
+    """Yield each group of equivalent characters. They come from a file, since OpenCC takes 7 MB to load."""
     yield from _SIGNS
     for line in Path(__file__).with_name("simplified.txt").read_text(encoding="utf-8").splitlines():
         if not line.startswith("#"):

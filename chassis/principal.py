@@ -103,7 +103,7 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def shares_number(self) -> bool:
-        """Whether others have the caller's phone number too, so that one of them may have signed in."""
+        """Whether the caller shares a phone number, so that somebody else could be using this session."""
         return DEVICE_CASES in self.scope
 
     @property
@@ -157,7 +157,7 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True, dict=True):
         return self.department if self.working_community in (None, community) else None
 
     def works_for(self, community: str) -> bool:
-        """Return whether the caller handles the orders of a community, as its staff or its heir's."""
+        """Return whether the caller is staff of this community, or of the one that has succeeded it."""
         return self.working_community is not None and community in self.communities
 
     def has(self, *roles: str) -> bool:

@@ -68,7 +68,7 @@ _USUAL_LENGTH, _MAX_MISTYPED_LENGTH = 2, 4
 
 
 class Role(IntEnum):
-    """What a place is to the writer, from the likeliest to be the place of the matter."""
+    """Why a text names a place. The members are ordered by how likely the matter is to be there."""
 
     MATTER = auto()
     UNSAID = auto()
@@ -76,7 +76,7 @@ class Role(IntEnum):
 
 
 class Mention(NamedTuple):
-    """A name in a text, as searchable `words`, with the `codes` of all its bearers.
+    """A place name in a text: its normalised `words`, and the `codes` of all places with that name.
 
     `is_joined` says that it is listed together with the name before it.
     """
@@ -148,7 +148,7 @@ class AreaNames:
             yield from found
 
     def read_cell(self, cell: str) -> list[Mention]:
-        """Return what a cell names that holds nothing but a place, so that a bare name is enough."""
+        """Return the places in a spreadsheet's place cell. Unlike in a sentence, a bare name is enough."""
         spellings = self._spellings.get(make_searchable(cell), ())
         codes = _prefer_towns([each for each in spellings if each.form is not _Form.FORMER_TOWN])
         return [Mention(codes, cell)] if codes else list(self.read(cell))
@@ -186,8 +186,9 @@ class AreaNames:
                 and not self._is_foreign(each, context, strictly=names_district)
             ]
             codes = _prefer_towns(meant)
-            # After another town, a village's name is that of a namesake which the list lacks.
-            if not codes or (above & self._towns and not inside and codes.isdisjoint(self._towns)):
+            # A village that follows a town other than its own is an unlisted village with the same name.
+            is_unlisted_village = above & self._towns and not inside and codes.isdisjoint(self._towns)
+            if not codes or is_unlisted_village:
                 continue
             if inside:
                 found[-1] = found[-1]._replace(codes=codes, words=found[-1].words + typed[last_end:end])
@@ -220,13 +221,15 @@ class AreaNames:
 
     def _is_bare_name_meant(self, spelling: _Spelling, context: _Context) -> bool:
         """Return whether a name without its ending is an address, and not that of a school or a firm."""
-        (place, stem, _), (before, after, above, _) = spelling, context
-        is_town, is_plain = place.tier == Tier.STREET, not _WIDESPREAD.fullmatch(stem)
-        if (_OFFICE if is_town else _GROUP).match(after) and (is_plain or _ADDRESS.search(before)):
+        place, stem, _ = spelling
+        before, after, above, _ = context
+        is_town = place.tier == Tier.STREET
+        is_distinctive = not _WIDESPREAD.fullmatch(stem)
+        if (_OFFICE if is_town else _GROUP).match(after) and (is_distinctive or _ADDRESS.search(before)):
             return is_town or bool(_START.search(before)) or self._follows_district(before)
-        if is_plain and place.parent in above:
+        if is_distinctive and place.parent in above:
             return True
-        if not is_plain or _LANDMARK.match(after):
+        if not is_distinctive or _LANDMARK.match(after):
             return False
         if is_town:
             is_address = before.endswith(("县", "区", "住", "住在", "家在", "位于", "来自"))
@@ -239,8 +242,9 @@ class AreaNames:
     def _is_foreign(self, spelling: _Spelling, context: _Context, *, strictly: bool) -> bool:
         """Return whether a name belongs to another county.
 
-        Another county's name alone is enough only `strictly`, in a text that also names ours. People in a
-        development zone write the district around it, and a renamed county keeps its old name for years.
+        Pass `strictly` if the text also names our district; any other county's name then decides. Otherwise
+        that is not enough, because people in a development zone write the district around it, and a renamed
+        county's old name is used for years.
         """
         county = _COUNTY.search(context.before)
         if not county or spelling.place.parent in context.above:
@@ -256,7 +260,9 @@ def _list_spellings(name: str, place: PlaceView) -> Iterator[tuple[str, _Spellin
     stem = found[1] if (found := _OFFICIAL[tier].fullmatch(name)) else name
     # 杏岭村村委会 is the committee of 杏岭村, and 青石街社区 is also called 青石社区.
     short = stem.removesuffix("村") if tier is Tier.COMMUNITY else stem
-    stems = {stem, short or stem, *([stem[:-1]] if stem.endswith("街") and len(stem) > _USUAL_LENGTH else ())}
+    stems = {stem, short or stem}
+    if stem.endswith("街") and len(stem) > _USUAL_LENGTH:
+        stems.add(stem[:-1])
     for each in sorted(stems, key=len):
         if len(each) >= _USUAL_LENGTH:
             yield each, _Spelling(place, each, _Form.BARE)

@@ -129,7 +129,7 @@ def _collect_values(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, 
 
 
 def _name_wider_place(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, Name | None]:
-    """Return the names that differ for a case without a grid, whose wider place stands in both columns."""
+    """Return the corrected names for a case without a grid, which stores its wider place in both fields."""
     if not case.grid or case.grid != case.community:
         return {}
     is_district = names.get(build_label_key(case.community)) == WHOLE_DISTRICT

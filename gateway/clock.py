@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 # The longest time until a change of a demo's clock is noticed.
 READ_AGAIN_S = 1.0
-# Whoever asks a registry that does not answer waits for its time-out, so that is rarely tried.
+# Retry rarely after a failure, because each attempt makes a request wait for registry's time-out.
 RETRY_S = 10.0
 # A reading that is overdue by this much may be hours old. Requests then wait for the next, up to `_WAIT_S`.
 _OVERDUE_S, _WAIT_S = 0.5, 1.0

@@ -76,7 +76,7 @@ uploads = sa.Table(
     sa.Column("taken_at", _TIME),
     # A WebP for lists; NULL if it is not made yet, empty if the file has none.
     sa.Column("preview", sa.LargeBinary),
-    # Whether a command has named it. An upload of which that is unknown stays.
+    # Whether a command has referred to it. The default is true, so that no old upload is deleted as unused.
     sa.Column("is_used", sa.Boolean, nullable=False, server_default=sa.true()),
     sa.Column("on_record", sa.Boolean),
     sa.Column("used_at", _TIME),

@@ -119,7 +119,7 @@ class SqlPendingCommands:
         return {"id": pending_id, "body": self._vault.seal(body.decode(), _locate(pending_id))}
 
     def _open(self, pending_id: UUID, sealed: bytes) -> PendingCommand | None:
-        """Decrypt a command. One whose key is missing waits for it, and does not hold up the others."""
+        """Decrypt a command. Return None if its key is missing, so that the other commands can still run."""
         try:
             return msgspec.json.decode(self._vault.open(sealed, _locate(pending_id)), type=PendingCommand)
         except UnsealableError:

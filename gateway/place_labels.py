@@ -19,8 +19,8 @@ def build_label_key(code: str) -> str:
 def index_place_labels(places: Iterable[PlaceView]) -> dict[str, Name]:
     """Return the labels that differ from a place's name, and a name for the unknown place.
 
-    Villages have namesakes in other towns, so a label begins with the place above. A village's only grid is
-    called by the village.
+    Village names repeat across towns, so a label begins with the parent place. A village's only grid gets
+    the village's label.
     """
     by_code = {each.code: each for each in places}
     grids = Counter(each.parent for each in by_code.values() if each.tier == Tier.GRID and not each.valid_to)

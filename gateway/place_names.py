@@ -96,34 +96,40 @@ class PlaceNames:
         return PlaceMention(code=found.code, source=source, start=start, end=end)
 
     def _contains(self, outer: str | None, inner: str) -> bool:
-        return outer is None or outer in self._trace(inner)
+        return outer is None or outer in self._list_with_ancestors(inner)
 
     def _choose_area(
         self, mentions: Sequence[Iterable[Mention]], within: str | None
     ) -> tuple[Reading | None, Role | None]:
-        """Return the street or community of the matter, and what it is to the writer."""
+        """Return the street or community of the matter, and the role that it has in the text."""
         groups = self._group(mentions, within)
         if not groups:
             return None, None
         at, first = groups[0]
         if first.role is Role.HOME:
             at, first = next((each for each in groups if each[1].role is Role.MATTER), groups[0])
-        if (code := self._find_common(first.codes)) is None or code == within:
+        if (code := self._find_common_ancestor(first.codes)) is None or code == within:
             return None, None
-        # The first name may have been a list of villages, of which a later one is no likelier.
+        # A later name can narrow down a single place, but not a list of places.
         for later, each in groups if len(first.codes) == 1 else ():
-            if (other := self._find_common(each.codes)) and other != code and self._contains(code, other):
+            if (
+                (other := self._find_common_ancestor(each.codes))
+                and other != code
+                and self._contains(code, other)
+            ):
                 return Reading(other, later, each.words), first.role
         return Reading(code, at, first.words), first.role
 
     def _group(self, mentions: Sequence[Iterable[Mention]], within: str | None) -> list[tuple[int, Mention]]:
-        """Settle namesakes by the places that are named for certain, and make one mention of each list."""
+        """Resolve ambiguous names by the unambiguous ones, and merge names listed together into one mention."""
         named = [(at, each) for at, found in enumerate(mentions) for each in found]
         certain = {code for _, each in named if len(each.codes) == 1 for code in each.codes}
         groups: list[tuple[int, Mention]] = []
         for at, mention in named:
             codes = {each for each in mention.codes if each != within and self._contains(within, each)}
-            codes = {each for each in codes if not certain.isdisjoint(self._trace(each))} or codes
+            codes = {
+                each for each in codes if not certain.isdisjoint(self._list_with_ancestors(each))
+            } or codes
             if mention.is_joined and groups:
                 first, earlier = groups[-1]
                 groups[-1] = first, earlier._replace(codes=earlier.codes | codes)
@@ -135,7 +141,7 @@ class PlaceNames:
         """Return the place that contains the buildings, or else the grids, that the texts name in an area."""
         named = [each for each in self.find(texts) if self._contains(within, each.code)]
         codes = {each.code for each in named if each.tier == Tier.BUILDING} or {each.code for each in named}
-        if (code := self._find_common(map(self._to_area, codes))) is None or code == within:
+        if (code := self._find_common_ancestor(map(self._to_area, codes))) is None or code == within:
             return None
         mentions = ((at, each) for at, text in enumerate(texts) for each in self._gazetteer.mentions(text))
         return next(Reading(code, at, words) for at, (words, named) in mentions if named & codes)
@@ -143,14 +149,14 @@ class PlaceNames:
     def _to_area(self, code: str) -> str:
         return get_grid_code(self._places[code]) if code in self._places else code
 
-    def _find_common(self, codes: Iterable[str]) -> str | None:
+    def _find_common_ancestor(self, codes: Iterable[str]) -> str | None:
         """Return the narrowest place below the district that contains all the given ones."""
-        first, *others = [self._trace(each) for each in codes] or [[]]
+        first, *others = [self._list_with_ancestors(each) for each in codes] or [[]]
         return next((code for code in first if all(code in each for each in others)), None)
 
-    def _trace(self, code: str | None) -> list[str]:
+    def _list_with_ancestors(self, code: str | None) -> list[str]:
         """Return a place and those above it, without the district."""
-        return [code, *self._trace(self._parents.get(code))] if code else []
+        return [code, *self._list_with_ancestors(self._parents.get(code))] if code else []
 
     def find(self, texts: Sequence[str], *, near: str | None = None) -> list[PlaceView]:
         """Return the places that the texts may refer to, in the order in which they are named.
@@ -204,9 +210,10 @@ def get_grid_code(place: PlaceView) -> str:
 
 
 def _locate(words: str, text: str) -> tuple[int, int]:
-    """Return where searchable words stand in the text as it was typed, or an empty range."""
+    """Return the range of the original text that normalises to `words`, or an empty range."""
     if (start := text.find(words)) >= 0:
         return start, start + len(words)
+    # Find the shortest prefix that contains the words, and then the latest start within it.
     end = bisect_left(range(len(text) + 1), 1, key=lambda at: words in make_searchable(text[:at]))
     if end > len(text):
         return 0, 0

@@ -66,10 +66,12 @@ def _count(parts: Sequence[TodoPart], dropped: Sequence[TodoGroup]) -> tuple[Tod
 
 def _get_position(todo: Todo) -> TodoPosition:
     # The numbers of `services.danger_order.DangerRank`, by which the services sort.
-    if todo.danger:
-        rank = 0 if todo.certain else 2 if todo.danger_denied else 1
-    else:
+    if not todo.danger:
         rank = 3 if todo.resembles_danger else 4
+    elif todo.certain:
+        rank = 0
+    else:
+        rank = 2 if todo.danger_denied else 1
     return TodoPosition(rank, todo.due_at, todo.since, todo.key)
 
 

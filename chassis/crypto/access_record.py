@@ -1,4 +1,4 @@
-"""The record by which a restore revives no access. It is kept in the file of period keys. Pure.
+"""Records revoked access, so that a restore can revoke it again. Stored in the file of period keys. Pure.
 
 A grant is anything that lets somebody in: an open account, a password, a role at a place, a token. The record
 knows each only by a hash, so it holds no personal data, and it can take access away but never give any.
@@ -17,12 +17,12 @@ type Span = tuple[date, date]
 
 
 def hash_grant(*parts: object) -> str:
-    """Return the name of a grant in the record."""
+    """Return the hash that identifies a grant in the record."""
     return sha256("\0".join(map(str, parts)).encode()).hexdigest()[:24]
 
 
 class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
-    """What a cell has seen of its access from `since` to `until`, in real time.
+    """The grants that a cell has observed from `since` to `until`, in real time.
 
     `held` are the grants at `until`, in the cell's `epoch`; roles have their span. `ended` are those that
     were held and are gone. They are never removed, because a backup of any age can bring them back.
@@ -39,8 +39,8 @@ class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
     def observe(
         self, held: dict[str, Span | None], marks: Mapping[UUID, str | None], *, epoch: int, at: datetime
     ) -> AccessRecord:
-        """Return the record with the grants that are held `at` a time; a mark of None was lifted."""
-        # What a restore has lost was not taken away, and a younger backup may still bring it back.
+        """Return the record updated with the grants held at the time `at`. A mark of None is removed."""
+        # Grants that are missing after a restore were not revoked; a newer backup may bring them back.
         before = self.held if epoch == self.epoch else {}
         return AccessRecord(
             since=self.since or at,
@@ -56,12 +56,12 @@ class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
         return replace(self, ended=self.ended.union(map(hash_grant, passwords)))
 
     def merge(self, own: AccessRecord) -> AccessRecord:
-        """Return this copy from a key file, joined with the record that the restoring cell has itself."""
+        """Merge this record, which comes from a backup's key file, with the restoring cell's `own`."""
         ended = self.ended | own.ended
         if self.until is None or own.until is None:
             return replace(own if self.until is None else self, ended=ended)
         if self.epoch != own.epoch:
-            # The cell has gone its own way since a restore, and cannot speak for the one that wrote the copy.
+            # The two histories have diverged since a restore, so the backup's list of held grants wins.
             return replace(self, ended=ended, marks=own.marks | self.marks)
         later = own if own.until > self.until else self
         return replace(later, ended=ended.difference(later.held))
@@ -70,5 +70,6 @@ class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
         """Return the periods after a backup that the record does not cover; None is its unknown time."""
         if self.since is None or self.until is None or (backup is not None and self.until <= backup):
             return [(backup, now)]
-        is_older = backup is None or backup < self.since
-        return [*([(backup, self.since)] if is_older else []), (self.until, now)]
+        if backup is None or backup < self.since:
+            return [(backup, self.since), (self.until, now)]
+        return [(self.until, now)]

@@ -15,7 +15,7 @@ def read_version(connection: Connection) -> str:
 
 
 class Changes:
-    """Counts the changes that a process has noticed, and calls each of `listeners` once at the next.
+    """Counts the writes that a process has noticed. On each, it calls the `listeners` and removes them.
 
     `handled_at` is when the process last handled or sent a message (monotonic seconds).
     """
@@ -32,7 +32,7 @@ class Changes:
         self._announce()
 
     def look(self, connection: Connection) -> None:
-        """Notice what anybody has written: another process or host, an operator, or who moves the clock."""
+        """Check whether anybody has written to the database server since the last call."""
         if (version := read_version(connection)) != self._version:
             self._version = version
             self._announce()

@@ -28,7 +28,7 @@ SERVER_KEEPALIVES = "-c tcp_keepalives_idle=5 -c tcp_keepalives_interval=2 -c tc
 
 
 class _JsonLoader(Loader):
-    """Decodes JSON without a call in Python; psycopg's own loader makes two for each value."""
+    """Decodes JSON entirely in C. psycopg's own loader makes two Python calls for each value."""
 
     load = staticmethod(msgspec.json.Decoder().decode)  # type: ignore[assignment]
 

@@ -10,7 +10,7 @@ IDLE_S = 60.0
 
 
 class IdleConnections:
-    """Whenever a connection returns to an engine's pool, closes those that have lain there for a minute."""
+    """Closes a pool's connections that have been idle for a minute. It checks whenever one is returned."""
 
     def __init__(self, engine: sa.Engine) -> None:
         self._returned_at: dict[Any, float] = {}

@@ -119,7 +119,7 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
     def find_with[W](
         cls, connection: Connection, other: type[TableStore[K, W]], keys: Collection[K]
     ) -> tuple[dict[K, V], dict[K, W]]:
-        """Return what `find` returns of this store and of another with the same keys, in one round trip."""
+        """Load the values for `keys` from this store and from `other`, in one round trip."""
         queries = [(f"{each._select} {each._sql.by_key}", each._bind_keys(keys)) for each in (cls, other)]  # noqa: SLF001
         own, others = direct.fetch_each(connection, queries)
         return cls._index_by_key(own), other._index_by_key(others)  # noqa: SLF001

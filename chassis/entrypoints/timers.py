@@ -43,7 +43,7 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         self.gt = self.container.spawn_managed_thread(self._loop)
 
     def stop(self) -> None:
-        """End a rest, and wait for the thread."""
+        """Wake the timer if it is resting, and wait for its thread to end."""
         self._wake()
         super().stop()
 
@@ -77,7 +77,8 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         """If nothing is left to do, sleep until something changes or is due; return whether it has slept."""
         if seen is None or self._has_failed or not self._is_idle_since(began):
             return False
-        seconds, changes = self._compute_rest_s(), get_database(self.container).changes
+        seconds = self._compute_rest_s()
+        changes = get_database(self.container).changes
         if seconds <= 0 or changes.count != seen or self.should_stop.ready():
             return False
         self._woken = Event()
@@ -90,15 +91,15 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         return get_database(self.container).changes.handled_at + IDLE_AFTER_S < moment
 
     def _compute_rest_s(self) -> float:
-        """Return the seconds until the next deadline, at most a minute; 0 if the database is away."""
+        """Return the seconds until the next deadline, at most a minute; 0 if the database is unreachable."""
         if self._wakes_at is None or self._wakes_at is NO_DEADLINE:
             return MAX_REST_S
         try:
             with get_database(self.container).reading() as connection:
                 at: datetime | None = connection.scalar(self._wakes_at)
-                return (
-                    MAX_REST_S if at is None else min((at - cell_now(connection)).total_seconds(), MAX_REST_S)
-                )
+                if at is None:
+                    return MAX_REST_S
+                return min((at - cell_now(connection)).total_seconds(), MAX_REST_S)
         except sa.exc.SQLAlchemyError, psycopg.Error:
             return 0.0
 

@@ -15,8 +15,9 @@ NO_DEADLINE = sa.text("SELECT NULL")
 class Timer(msgspec.Struct, frozen=True):
     """The base of timers, which call `run` repeatedly. An exception is logged and does not stop a timer.
 
-    A timer with `wakes_at` rests while its process is idle: until anybody writes, until the time on the
-    cell's clock that this query selects, and at most for a minute. A time that is too early only costs a run.
+    `wakes_at` is a query for the timer's next deadline on the cell's clock. With it, the timer rests while
+    its process is idle: until that deadline or the next write, and for at most a minute. A deadline that is
+    too early only costs an extra run.
     """
 
     name: str

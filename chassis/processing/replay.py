@@ -53,7 +53,7 @@ def find_replayable(database: Database) -> list[ReplayCandidate]:
 
 
 def settle_applied(database: Database) -> None:
-    """Settle the unreadable events of which a readable copy has been applied.
+    """Mark parked, unreadable events as replayed if a readable copy of them has been applied.
 
     A migration cannot reach the broker, so it converts an event in its outbox and has it sent again.
     """

@@ -10,9 +10,9 @@ def detect_encoding(content: bytes) -> str | None:
     """Return the encoding of a text, or None. One that the text declares is ignored, as it is often wrong."""
     from charset_normalizer import from_bytes  # noqa: PLC0415 - few processes ever read a file
 
-    # No text is too untidy: tables are full of signs, codes and rare characters.
+    # `threshold=1` accepts messy text, since tables are full of signs, codes and rare characters.
     matches = from_bytes(content, cp_isolation=_ENCODINGS, threshold=1, preemptive_behaviour=False)
-    # Chinese in UTF-8 is often valid GB 18030 too, and can look tidier as that. The reverse is very rare.
+    # Prefer UTF-8: Chinese in UTF-8 is often valid GB 18030 too, while the reverse is very rare.
     best = min(matches, key=lambda each: each.encoding != "utf_8", default=None)
     return best.encoding if best else None
 

@@ -1,4 +1,4 @@
-"""Finds what a workbook's formatting means, which calamine does not read: hidden rows, struck cells, zeros.
+"""Reads the formatting that calamine ignores: hidden rows, struck-through cells and zero-padded numbers.
 
 openpyxl would report the same for .xlsx, but takes five times as long for a roster. Sources: ECMA-376 (.xlsx)
 and OpenDocument 1.3 (.ods).
@@ -71,7 +71,7 @@ def _parse(xml: bytes, *names: str) -> Iterator[Element]:
 
 
 class _Styles:
-    """By their indexes: the styles and shared texts that are struck through, and the styles that pad."""
+    """The indexes of struck-through styles and shared texts, and the width of each zero-padding style."""
 
     def __init__(self, styles: bytes, texts: bytes) -> None:
         groups = {each.tag: list(each) for each in _parse(styles, "numFmts", "fonts", "cellXfs")}
@@ -92,17 +92,23 @@ def _has_strike(element: Element) -> bool:
 
 
 def _read_xlsx_sheet(xml: bytes, styles: _Styles) -> Formatting:
-    found, number = Formatting(), 0
+    found = Formatting()
     has_marked_cells = styles.struck or styles.struck_texts or styles.digits or _MAY_STRIKE.search(xml)
     # Most sheets have none of these, and parsing one takes longer than reading its values.
-    for row in _parse(xml, "row") if has_marked_cells or _MAY_HIDE.search(xml) else ():
+    if not has_marked_cells and not _MAY_HIDE.search(xml):
+        return found
+    number = 0
+    for row in _parse(xml, "row"):
         number = int(row.get("r", number + 1))
         if row.get("hidden") in {"1", "true"} or row.get("ht") == "0":
             found.hidden.add(number)
+        if not has_marked_cells:
+            continue
         position = -1
-        for cell in row if has_marked_cells else ():
+        for cell in row:
             position = _to_position(cell.get("r", ""), otherwise=position + 1)
-            style, text = cell.get("s", "0"), cell.findtext("v") if cell.get("t") == "s" else None
+            style = cell.get("s", "0")
+            text = cell.findtext("v") if cell.get("t") == "s" else None
             if len(cell) and (style in styles.struck or text in styles.struck_texts or _has_strike(cell)):
                 found.struck[number].append(position)
             if style in styles.digits:
@@ -120,23 +126,23 @@ def _to_position(reference: str, *, otherwise: int) -> int:
 def read_ods(packed: ZipFile) -> dict[str, Formatting]:
     """Return the formatting of an .ods file by the names of its sheets."""
     sheets, found = {}, Formatting()
-    styles, of_columns, first = set[str](), list[str](), 1
+    styles, column_styles, first = set[str](), list[str](), 1
     for element in _parse(packed.read("content.xml"), "style", "table-column", "table-row", "table"):
         if element.tag == "style":
             if any(each.get("text-line-through-style", "none") != "none" for each in element):
                 styles.add(element.attrib["name"])
         elif element.tag == "table-column":
-            of_columns += [element.get("default-cell-style-name", "")] * _count_columns(element)
+            column_styles += [element.get("default-cell-style-name", "")] * _count_columns(element)
         elif element.tag == "table-row":
             numbers = range(first, min(first + int(element.get("number-rows-repeated", 1)), _LAST_ROW + 1))
             if element.get("visibility") in {"collapse", "filter"}:
                 found.hidden.update(numbers)
-            if styles and (positions := _find_struck_in_ods_row(element, styles, of_columns)):
+            if styles and (positions := _find_struck_in_ods_row(element, styles, column_styles)):
                 found.struck |= dict.fromkeys(numbers, positions)
             first = numbers.stop
         else:
             sheets[element.get("name", "")] = found
-            found, of_columns, first = Formatting(), [], 1
+            found, column_styles, first = Formatting(), [], 1
     return sheets
 
 
@@ -144,10 +150,10 @@ def _count_columns(element: Element) -> int:
     return min(int(element.get("number-columns-repeated", 1)), _MAX_COLUMNS)
 
 
-def _find_struck_in_ods_row(row: Element, styles: set[str], of_columns: list[str]) -> list[int]:
+def _find_struck_in_ods_row(row: Element, styles: set[str], column_styles: list[str]) -> list[int]:
     positions, at = list[int](), 0
     for cell in row:
-        inherited = row.get("default-cell-style-name") or "".join(of_columns[at : at + 1])
+        inherited = row.get("default-cell-style-name") or "".join(column_styles[at : at + 1])
         used = {cell.get("style-name", inherited), *(each.get("style-name") for each in cell.iter("span"))}
         after = at + _count_columns(cell)
         if len(cell) and not styles.isdisjoint(used):

@@ -78,7 +78,7 @@ def build_table(match: Match, *, max_rows: int) -> Table:
     """Return the lines below a heading. Raises: InvalidFile."""
     match.require_settled()
     rows, heading, layout = match.rows, match.heading, match.layout
-    named = [
+    named_columns = [
         (column.position, column.name)
         for column in sorted(heading.columns, key=lambda column: layout.rank_heading(column.heading))
         if column.name is not None and column.name in layout.columns
@@ -87,7 +87,7 @@ def build_table(match: Match, *, max_rows: int) -> Table:
     end = max((column.position + 1 for column in heading.columns), default=0)
     width = len(rows[heading.below - 1].cells)
     for row in iter_yielding(rows[heading.below :]):
-        line = _build_line(row, named, layout)
+        line = _build_line(row, named_columns, layout)
         if surplus := [at for at in range(end, len(row.cells)) if not _is_empty(row.cells[at])]:
             line = line._replace(surplus=tuple(surplus), shifted=row.delimited and surplus[-1] >= width)
         if _should_skip(row, line, heading, layout):
@@ -136,10 +136,10 @@ def _is_empty(cell: Cell) -> bool:
     return not end or _EMPTY.fullmatch(compact(cell.text)) is not None
 
 
-def _build_line(row: Row, named: Sequence[tuple[int, str]], layout: Layout) -> Line:
+def _build_line(row: Row, named_columns: Sequence[tuple[int, str]], layout: Layout) -> Line:
     cells: dict[str, Cell] = {}
     differing: set[str] = set()
-    for position, name in named:
+    for position, name in named_columns:
         if position >= len(row.cells) or _is_empty(cell := row.cells[position]):
             continue
         if name in layout.identifying and is_stand_in(cell.text):

@@ -114,7 +114,9 @@ def _copy_merged_cells(rows: dict[int, Cells], merged: Sequence[Merged]) -> dict
     shared, last = defaultdict[int, list[int]](list), max(rows, default=0)
     for top, bottom, column in merged:
         first = rows.get(top, [])
-        for number in range(top + 1, min(bottom, last) + 1) if column < len(first) else ():
+        if column >= len(first):
+            continue
+        for number in range(top + 1, min(bottom, last) + 1):
             if (row := rows.get(number)) is not None:
                 row.extend([("", False)] * (column + 1 - len(row)))
                 row[column] = first[column]

@@ -34,7 +34,7 @@ def normalize(code: str) -> str:
 
 
 class CaseCodes:
-    """Derives the codes of cases from the cell's key. Signing a person out everywhere changes all of hers."""
+    """Derives the codes of cases from the cell's key. They change when a person signs out everywhere."""
 
     def __init__(self, key: str) -> None:
         self._key = key.encode()

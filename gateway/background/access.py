@@ -1,4 +1,4 @@
-"""Has the cell's access recorded outside the databases, for restores; see `chassis.crypto.access_record`."""
+"""Keeps the access record up to date, which restores need; see `chassis.crypto.access_record`."""
 
 from datetime import UTC, datetime
 

@@ -1,4 +1,4 @@
-"""Gives applications the address to which their applicants have moved, which no event may carry."""
+"""Copies the new homes of applicants who have moved from registry to intake. No event may carry them."""
 
 from contracts.intake.application_queries import ListMovedApplicants, NoteApplicantHomes
 from contracts.registry.queries.reference import LocateHomes

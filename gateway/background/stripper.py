@@ -1,7 +1,7 @@
 """Strips position and device from the files of reports that were sent as confidential or anonymous.
 
-Intake keeps what is unfinished and every step can be repeated. What is served does not change, and neither
-do the hashes: seals name the served file, and a repeated upload is recognised by the file as it was sent.
+Intake keeps the queue, and every step is safe to repeat. Only the stored original changes. The served file
+and the recorded hashes stay, because seals and the detection of repeated uploads depend on them.
 """
 
 import sys

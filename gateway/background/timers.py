@@ -15,12 +15,12 @@ log = structlog.get_logger()
 
 _LEASE = "background"
 _STOP_WITHIN_S, _MAX_REST_S = 2.0, 60.0
-# The timers tick together, and would each keep a connection.
-_looking = threading.Lock()
+# Lets one timer at a time read the version. They tick together, and would otherwise each open a connection.
+_version_lock = threading.Lock()
 
 
 class Resting:
-    """Work that follows from stored data, and is skipped for up to a minute while nobody writes.
+    """Wraps a timer's work, and skips it for up to a minute while the database is unchanged.
 
     All databases of a cell are on one server, so the gateway's shows whether a service has written.
     """
@@ -32,7 +32,7 @@ class Resting:
 
     def __call__(self) -> None:
         """Do the work, unless it has succeeded since the last change."""
-        with _looking, self._database.reading() as connection:
+        with _version_lock, self._database.reading() as connection:
             version = read_version(connection)
         if version != self._version or time.monotonic() - self._done_at > _MAX_REST_S:
             self._work()

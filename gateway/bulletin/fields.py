@@ -25,6 +25,7 @@ from gateway.bulletin.wording import RATES, format_day, format_percent, format_p
 
 Fields = dict[str, Any]
 
+# How many entries the chart shows, how many leading ones a sentence names, and how many rising ones.
 _CHARTED, _NAMED, _RISING = 8, 3, 2
 
 

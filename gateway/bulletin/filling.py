@@ -1,4 +1,4 @@
-"""Has a Word template filled in a process of its own, and says why that failed."""
+"""Fills a Word template in a subprocess, and turns its failures into refusals."""
 
 from typing import Any, ClassVar, Literal
 
@@ -76,7 +76,7 @@ def run_job(job: Job) -> list[bytes]:
     try:
         result: Filled | Fault = msgspec.msgpack.decode(written, type=Filled | Fault)
     except msgspec.DecodeError:
-        # A template that has passed its trial is not to blame.
+        # The subprocess was killed. Outside a trial, the template is known to work, so the machine is busy.
         if not job.is_trial:
             raise Unavailable("the bulletin was not written in time; try again") from None
         result = Fault(cause="endless")

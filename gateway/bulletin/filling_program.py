@@ -78,16 +78,16 @@ def _is_fetched(link: Any) -> bool:
 
 
 def _check_marks(parts: Mapping[str, bytes]) -> None:
-    """Check that each mark is whole, and alone if it replaces its paragraph. Raises: UnfitError.
+    """Check that each template tag is closed, and that block tags are alone. Raises: UnfitError.
 
-    docxtpl would silently drop the text around such a mark, even across paragraphs.
+    docxtpl would silently drop the text around a faulty tag, even across paragraphs.
     """
     for name in filter(_TEXT.fullmatch, parts):
         for paragraph in parse_xml(parts[name]).iter(qn("w:p")):
             text = paragraph.text.strip()
-            if re.search("[{}]", _MARK.sub("", text)) or (
-                _BLOCK_MARK.search(text) and not _MARK.fullmatch(text)
-            ):
+            has_stray_brace = re.search("[{}]", _MARK.sub("", text))
+            has_text_beside_block = _BLOCK_MARK.search(text) and not _MARK.fullmatch(text)
+            if has_stray_brace or has_text_beside_block:
                 raise UnfitError(Fault(cause="syntax", text=text[:_EXCERPT_LENGTH]))
 
 
@@ -132,7 +132,7 @@ def _draw_chart(parts: dict[str, bytes], chart: Chart) -> dict[str, bytes]:
 
 
 def _set_cells(holder: Any, kind: str, cells: str, values: Sequence[object]) -> None:
-    """Make a part of a series refer to cells of the workbook, with the copy of them that is drawn."""
+    """Point a part of a chart's series at workbook cells, and set the cached values that Word draws."""
     holder.clear()
     reference = _append(holder, f"c:{kind}Ref")
     _append(reference, "c:f").text = f"{CHART_SHEET}!{cells}"

@@ -73,7 +73,7 @@ def _list_totals(bulletin: Bulletin) -> Iterator[Table]:
         (name, format_period(each.since, each.until), *_list_results(each.results))
         for name, each in periods.items()
     ]
-    yield "总体情况", ("期间", "时段", "有效诉求", *_head_rates(*RATES.values())), rows
+    yield "总体情况", ("期间", "时段", "有效诉求", *_list_rate_headings(*RATES.values())), rows
     counts = [(name, getattr(bulletin.volume, field)) for field, name in _VOLUME.items()]
     yield "受理情况", ("项目", "件数"), [*counts[:3], ("有效诉求", bulletin.results.reported), *counts[3:]]
 
@@ -91,7 +91,7 @@ def _list_units(bulletin: Bulletin) -> Iterator[Table]:
         (_TOTAL, units.total),
     ]
     rows = [(name, *_list_results(results)) for name, results in sums]
-    yield "承办单位汇总", ("分组", "件数", *_head_rates(*RATES.values())), rows
+    yield "承办单位汇总", ("分组", "件数", *_list_rate_headings(*RATES.values())), rows
     if weights := bulletin.weights:
         yield "分值", ("指标", "分值"), [(name, getattr(weights, rate)) for rate, name in RATES.items()]
 
@@ -101,7 +101,12 @@ def _tabulate_units(name: str, table: UnitTable, *, is_scored: bool) -> Table:
         (row.name, *_list_results(row.results), *((float(row.score), row.rank) if row.score else ()))
         for row in table.rows
     ]
-    headings = ("单位", "承办量", *_head_rates(*RATES.values()), *(("得分", "名次") if is_scored else ()))
+    headings = (
+        "单位",
+        "承办量",
+        *_list_rate_headings(*RATES.values()),
+        *(("得分", "名次") if is_scored else ()),
+    )
     return name, headings, [*rows, (_TOTAL, *_list_results(table.total))]
 
 
@@ -181,14 +186,14 @@ def _tabulate_ways(bulletin: Bulletin) -> Table:
         for each in bulletin.ways
     ]
     times = ("已签收", "签收用时中位数（小时）", "已答复", "答复用时中位数（小时）")
-    return "办理途径", ("途径", "有效诉求", *times, *_head_rates("按期办结率", "满意率")), rows
+    return "办理途径", ("途径", "有效诉求", *times, *_list_rate_headings("按期办结率", "满意率")), rows
 
 
 def _list_median(time: MedianTime) -> Row:
     return time.cases, None if time.median_s is None else time.median_s / 3600
 
 
-def _head_rates(*names: str) -> list[str]:
+def _list_rate_headings(*names: str) -> list[str]:
     return [f"{name}{part}" for name in names for part in ("", "分子", "分母")]
 
 

@@ -23,9 +23,10 @@ class Cached[T]:
         refresh_s: float = REFRESH_S,
         monotonic: Callable[[], float] = time.monotonic,
     ) -> None:
-        answers = TLRUCache[object, T | None](
-            1, lambda _, answer, now: now + (RETRY_S if answer is None else refresh_s), monotonic
-        )
+        def compute_expiry(_key: object, answer: T | None, now: float) -> float:
+            return now + (RETRY_S if answer is None else refresh_s)
+
+        answers = TLRUCache[object, T | None](1, compute_expiry, monotonic)
         self._read = cached(answers, condition=threading.Condition())(read)
         self._value: T | None = None
 

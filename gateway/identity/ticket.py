@@ -15,7 +15,7 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
 
     issuer: str
     subject: str
-    # Only shown, so that nobody links a colleague whose session at the provider was left open.
+    # Shown before linking, so that the user notices if a colleague is still signed in at the provider.
     name: str
     second_factor: bool
 

@@ -131,8 +131,9 @@ def concerns(principal: Principal, change: News) -> bool:
 def may_be_withheld(principal: Principal, change: Change) -> bool:
     """Return whether a recipient must not get a change's ids, because the case may be hidden from it.
 
-    A private case may not have been open to the session when its stream began. A change of an order does
-    not say whether its case is kept from a street that only oversees it.
+    This applies to a private case that the session could not open when its stream began. It also applies to
+    any order of another unit in a street office's area, since the change does not say if the street may read
+    its case.
     """
     if change.restriction.is_kept_from_family and not principal.may_open(change.case_id):
         return True

@@ -27,7 +27,8 @@ def _iter_segments(jpeg: bytes) -> Iterator[bytes]:
     found = _MARKER.search(jpeg)
     while found and found[0] != _END:
         start, end = found.start(), found.end() + int.from_bytes(jpeg[found.end() : found.end() + 2])
-        is_scan, found = found[0] == _SCAN, _MARKER.search(jpeg, end)
+        is_scan = found[0] == _SCAN
+        found = _MARKER.search(jpeg, end)
         if is_scan:
             end = found.start() if found else len(jpeg)
         yield jpeg[start:end]

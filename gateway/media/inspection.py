@@ -118,7 +118,7 @@ class Inspector:
     def inspect(self, file: Path, *, size_bytes: int) -> FileType:
         """Detect a file's type from its first `HEAD_BYTES`, and check its final size.
 
-        What begins like a Word document is refused only once it is whole.
+        A file that starts like a Word document can only be checked once all of it has arrived.
 
         Raises: MediaTypeRefused, PayloadTooLarge.
         """

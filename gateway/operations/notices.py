@@ -10,7 +10,7 @@ from gateway.operations.answers import Operations, Urgency
 Key = tuple[str, str]
 PROMETHEUS_DOWN = "PrometheusDown"
 
-# What begins together is told together.
+# Alerts that begin within this time are sent in one notice.
 GATHERING = timedelta(seconds=30)
 # What is back sooner was never over.
 CALM = timedelta(minutes=2)
@@ -51,7 +51,7 @@ class Notices:
         self._begun = {key: self._begun.get(key, state.at) for key in new}
         gone = sorted(self.told.difference(holding))
         if (PROMETHEUS_DOWN, "") in holding:
-            # Nobody knows whether its alerts are over.
+            # While Prometheus is down, its alerts are missing but may not have ended.
             watched = {each.alert for each in state.alerts}
             gone = [key for key in gone if key[0] in watched]
         self._gone = {key: self._gone.get(key, state.at) for key in gone}

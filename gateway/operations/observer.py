@@ -64,7 +64,7 @@ class Observer:
         self.failing = FailingServices()
         self.software = software
         self._further = further
-        # Every alert whose condition holds, with what it is about and since when, however short that is.
+        # When each alert's condition began to hold, including alerts that are still pending.
         self.holding: dict[Key, datetime] = {}
         self._unread: dict[str, datetime] = {}
         self._begun_at: datetime | None = None
@@ -72,7 +72,7 @@ class Observer:
     def look(self, now: Callable[[], datetime], *, at_once: bool = False) -> Operations:
         """Return the state of the cell.
 
-        `at_once` announces an urgent problem however new it is, for a reader who does not look again.
+        With `at_once`, urgent problems are reported even if they have just begun, as a one-off command needs.
         """
         probes = list(self._probe())
         report = self._ask_prometheus() if self._processes else None
@@ -132,7 +132,7 @@ class Observer:
 
     def _check(self, rule: Rule, samples: Iterable[Sample], at: datetime) -> list[Alert]:
         """Return an alert for each sample that is beyond the limit of a check."""
-        # Nobody reads a queue from the moment on at which its reader has gone, not from the first order.
+        # A queue counts as unread since its consumer left, not since its first order arrived.
         began = self._unread if rule.name == _UNREAD else {}
         return [
             Alert(each.labels, self.holding.get((rule.name, code), began.get(code, at)), each.value)
@@ -153,6 +153,7 @@ def _describe(rule: Rule, alerts: Sequence[Alert], at: datetime, *, notice: time
     if not by_code:
         return None
     words = ALERTS[rule.name]
+    firing_urgency = Urgency.URGENT if rule.urgent else Urgency.OPEN
     affected = (
         Affected(
             code=code,
@@ -163,7 +164,7 @@ def _describe(rule: Rule, alerts: Sequence[Alert], at: datetime, *, notice: time
     )
     return Problem(
         alert=rule.name,
-        urgency=Urgency.EARLY if not fires else Urgency.URGENT if rule.urgent else Urgency.OPEN,
+        urgency=firing_urgency if fires else Urgency.EARLY,
         title=words.title,
         advice=words.advice,
         page=rule.page,

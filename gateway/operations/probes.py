@@ -34,9 +34,13 @@ class Probe(msgspec.Struct, frozen=True, kw_only=True):
 
 def parse_targets(text: str) -> tuple[Target, ...]:
     """Parse `intake=127.0.0.1:9101,rabbitmq=127.0.0.1:15692`."""
-    found = (each.partition("=") for each in text.split(",") if each)
-    addresses = ((process, *address.rpartition(":")[::2]) for process, _, address in found)
-    return tuple(Target(process, host, int(port)) for process, host, port in addresses)
+    return tuple(_parse_target(each) for each in text.split(",") if each)
+
+
+def _parse_target(text: str) -> Target:
+    process, _, address = text.partition("=")
+    host, _, port = address.rpartition(":")
+    return Target(process, host, int(port))
 
 
 def probe_all(targets: Sequence[Target]) -> list[Probe]:

@@ -1,7 +1,7 @@
 """Puts a case into lines for a person's file.
 
-Whatever is written in words gets a line, whichever field holds it, so a text that the case's page gains is
-in the file too. A code, a number or a date gets one if `texts.yml` has a `field_…` for it. Pure.
+Every field that holds prose gets a line, so new text fields of a case appear without a change here. A code,
+a number or a date gets a line only if `texts.yml` has a label `field_…` for it. Pure.
 """
 
 import re
@@ -18,7 +18,7 @@ from contracts.vocabulary import Name
 from gateway.own_data.views import JoinedCase, OwnReport
 from gateway.site.words import Words
 
-# What people have typed may look like a code, as the answer 302 does.
+# Fields that people type are always included, even if they look like a code, such as the answer 302.
 _TYPED = frozenset({"text", "question", "answer", "reason", "address"})
 _WORDS = re.compile(r"[^\x00-\x7f]|(^| )[A-Za-z]+ ")
 _STEP_NAMES = {**TERMS.life_cycles["order"].steps, **TERMS.life_cycles["case"].steps}
@@ -46,7 +46,7 @@ class _Field(NamedTuple):
 
     @property
     def key(self) -> object:
-        """What makes two fields the same: words are told once, whichever fields hold them."""
+        """The key for removing duplicates. Prose is compared by its value alone, so that it appears once."""
         return self.value if _WORDS.search(self.value) else self
 
 

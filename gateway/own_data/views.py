@@ -31,7 +31,7 @@ class CaseRecord(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnReport(CaseView, frozen=True, kw_only=True):
-    """A report as its reporter reads it. `files` are the ids of the photos and other files that she sent."""
+    """A report as its reporter reads it. `files` are the ids of the photos and other files that they sent."""
 
     # Unlike in a case, these are always present.
     address: str

@@ -73,7 +73,7 @@ def checks(query: dict[str, Any]) -> Response:
         raise Forbidden("your account has no grid")
     # Without a grid, the list has those of every grid that the caller looks after.
     grid = own if len(principal().grids) == 1 else None
-    # A cursor knows the order of its list.
+    # A cursor already encodes the sort order.
     usual: dict[str, Any] = {} if query.get("cursor") else {"order": PageOrder.OLDEST}
     asked = ListCases(state=CaseState.ANSWERED, grid=grid, follow_up=True, **usual | query)
     return answer(lists.enrich_cases(send_query(asked)))

@@ -25,13 +25,14 @@ def locate_report(report: Mapping[str, Any]) -> dict[str, Any]:
 def locate_and_check_report(report: Mapping[str, Any]) -> dict[str, Any]:
     """Return the looked-up fields, with `place_in_doubt` if an unclear place bars automatic dispatch.
 
-    A report without a sure place gets the `mention` of the place that its words name. For a danger, the
-    reporter's home is no more than that.
+    A report without a certain place gets a `mention`: an unconfirmed place found in its text. For a danger,
+    the reporter's home counts only as such a mention.
     """
     is_call = principal().has(Role.HOTLINE)
-    # Of a call, only the address that the hotline has asked for states a place.
+    # For a call, only the address field determines the place, and not the text.
     found = _locate({**report, "text": ""} if is_call else report)
-    fields, grid, chosen = _to_fields(report, found), found.grid, found.place
+    fields = _to_fields(report, found)
+    grid, chosen = found.grid, found.place
     if not grid or found.by_home:
         fields |= _mention_place(report, home=grid)
     if not grid or report.get("category") or report.get("danger"):
@@ -44,8 +45,10 @@ def _locate(report: Mapping[str, Any]) -> GridFound:
     own = principal().grids if principal().has(Role.GRID_WORKER) else ()
     known = report.get("grid") or (own[0] if len(own) == 1 else None)
     found = _find(report, is_grid_known=bool(known))
-    if grid := known or (own[0] if own and found.grid not in own else None):
-        return GridFound(grid=grid, place=found.place)
+    if known:
+        return GridFound(grid=known, place=found.place)
+    if own and found.grid not in own:
+        return GridFound(grid=own[0], place=found.place)
     return found
 
 
@@ -128,7 +131,8 @@ def _infer_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> GridFou
         return found
     if found.grid in named:
         return GridFound(grid=found.grid)
-    # People report from home what they saw elsewhere. To ask which of several grids could refuse a danger.
+    # People report from home what they saw elsewhere. Take the first named grid, since asking the reporter
+    # to choose one could hold up a danger.
     is_home = not points or found.grid == send_query(FindGrid()).grid
     return GridFound(grid=named[0]) if is_home else found
 

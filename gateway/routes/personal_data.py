@@ -56,7 +56,7 @@ def collect_data_for_handout(person_id: UUID, reason: str) -> OwnData:
     return replace(
         data,
         reports=tuple(
-            _narrow(each, view)
+            _limit_to_view(each, view)
             for each in data.reports
             if each.case_id not in hidden and (view := views[each.case_id])
         ),
@@ -86,7 +86,7 @@ def fetch_reports(person_id: UUID) -> list[ListedReport]:
 
 
 def fetch_withheld_cases() -> tuple[UUID, ...]:
-    """Return the ids of the caller's cases that a shared phone keeps from this session."""
+    """Return the ids of the caller's cases that this session may not open, because the phone is shared."""
     return send_query(ListWithheldCases()) if principal().shares_number else ()
 
 
@@ -104,13 +104,13 @@ def _on_behalf_of(person_id: UUID) -> Iterator[None]:
 
 
 def _find_readable(case_id: UUID) -> CaseView | None:
-    """Return a case if the caller reads all of it but its address, which is mostly the person's home."""
+    """Return a case if the caller may read all of it. A withheld address is ignored: it is usually home."""
     view = _find(GetCase(case_id=case_id))
     return view if view and set(view.withheld_parts or ()) <= {CasePart.PLACE} else None
 
 
-def _narrow(report: OwnReport, seen: CaseView) -> OwnReport:
-    """Drop the optional fields that staff see otherwise, such as a confidential report among those merged."""
+def _limit_to_view(report: OwnReport, seen: CaseView) -> OwnReport:
+    """Reset the optional fields that differ in the clerk's view, such as merged confidential reports."""
     optional = (each for each in fields(CaseView) if not each.required)
     differing = (each for each in optional if getattr(report, each.name) != getattr(seen, each.name))
     return replace(report, **{each.name: each.default for each in differing})

@@ -246,7 +246,7 @@ def _list_text_parts(current: _Search) -> Iterator[_Part]:
 
 
 def _cut_groups(results: SearchResults, limit: int) -> SearchResults:
-    """Cut each group to `limit`, and list a case that is among the matters or orders only there."""
+    """Cut each group to `limit`, and remove from the cases those already listed as matters or orders."""
     listed = {each.case_id for each in results.matters} | {each.case_id for each in results.orders}
     longer = [group for group in SearchGroup if len(getattr(results, group)) > limit]
     results = replace(results, **{str(group): getattr(results, group)[:limit] for group in longer})

@@ -52,7 +52,10 @@ def open_private_matters(body: dict[str, Any]) -> Response:
 
 
 def _find_opened_cases(code: str) -> list[UUID]:
-    """Return the cases that a code opens, the most needed last. Raises: Invalid."""
+    """Return the cases that a code opens. Withheld ones come last, since a session keeps only the last ids.
+
+    Raises: Invalid.
+    """
     own = [each.case_id for each in reversed(fetch_reports(require_account_id(principal())))]
     codes, last_sign_out = app_services().case_codes, caller().session.last_sign_out
     if found := [each for each in own if codes.opens(code, each, last_sign_out)]:

@@ -29,12 +29,14 @@ class Audience(Enum):
 
     def includes(self, path: str, operation: Operation) -> bool:
         """Return whether a route belongs in this audience's document."""
-        if self is not Audience.DEPARTMENT:
-            return operation.public_api or self is Audience.WEB_CLIENT
+        if self is Audience.WEB_CLIENT:
+            return True
+        if not operation.public_api:
+            return False
+        if self is Audience.PUBLIC:
+            return True
         roles = operation.access.roles
-        return operation.public_api and (
-            path.startswith(_SHARED) if roles is None else Role.DEPARTMENT in roles
-        )
+        return path.startswith(_SHARED) if roles is None else Role.DEPARTMENT in roles
 
 
 def select_operations(whole: Document, wanted: Collection[tuple[str, str]], audience: Audience) -> Document:

@@ -11,13 +11,13 @@ from gateway.routing.window import require_visible_case
 
 
 def restrict_shared_phone(http_request: Request) -> None:
-    """Check that a step is on a case that the session sees; intake checks the reads. Raises: NotFound."""
+    """Refuse a write to a case that this session may not open; intake checks the reads. Raises: NotFound."""
     if http_request.method not in {"GET", "HEAD"}:
         require_visible_case(http_request)
 
 
 def record_report(report: Mapping[str, Any]) -> None:
-    """Let a limited session open the case that it is reporting, unless that would betray an anonymous one."""
+    """Let a limited session open the case that it is reporting. An anonymous report is never linked to it."""
     if principal().private_cases is None or report.get("anonymous"):
         return
 

@@ -26,7 +26,8 @@ _TIMEOUT_S = 5.0
 @page("/figures", "figures.html", asks=("month", "scope", "cut_on"))
 def show_figures(words: Words, month: str = "", scope: str = "", cut_on: str = "") -> dict[str, Any]:
     """Show every figure of the district, and three rates of each month and of each group."""
-    (first, until), cut = parse_month_period(month), _parse_date(cut_on)
+    first, until = parse_month_period(month)
+    cut = _parse_date(cut_on)
     district = send_query(GetFigures(since=first, until=until))
     streets = send_query(ListPlaces(tier=Tier.STREET, ended=True))
     scopes = [each for each in _SCOPES if streets or each != "street"]
@@ -76,7 +77,9 @@ def _name_rows_above(words: Words, scope: str, streets: Iterable[PlaceView]) -> 
         return {}
     districts = send_query(ListPlaces(tier=Tier.DISTRICT, ended=True))
     names = {UNKNOWN_PLACE: words("unknown_place")} | {each.code: words("district") for each in districts}
-    for each in streets if scope == Tier.COMMUNITY else ():
+    if scope == Tier.STREET:
+        return names
+    for each in streets:
         text = "without_village" if each.name_zh.endswith(("镇", "乡")) else "without_community"
         names[each.code] = words(text, street=words.of(Name(zh=each.name_zh, en=each.name_en)))
     return names

@@ -19,7 +19,7 @@ _WAIT_PER_SECOND = 2
 _MAX_ANSWER_BYTES = 256 * 1024
 # Nobody speaks faster, even in Latin letters, but a model can repeat a phrase without end.
 _CHARACTERS_PER_SECOND = 30
-# Nobody speaks brackets: `<|zh|>`, `[BLANK_AUDIO]` and `language Chinese<asr_text>` are a model's own notes.
+# A model's own notes, which are not speech: `<|zh|>`, `[BLANK_AUDIO]`, `language Chinese<asr_text>`.
 _MARKUP = re.compile(r"language \w+(?=<asr_text>)|<[^<>]*>|\[[^\[\]]*\]")
 
 

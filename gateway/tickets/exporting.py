@@ -28,9 +28,10 @@ def export_sheet(sheet: Sheet) -> bytes:
     planned = planning.fetch_plan(sheet, with_dangers=False)
     tickets = [planned.tickets[line.number] for line in planned.sheet.lines]
     found = send_query(FindTicketResults(tickets=tuple(each.number for each in tickets)))
-    known, cells = {normalise_ticket_number(each.ticket): each for each in found.items}, _build_cells(found)
+    known = {normalise_ticket_number(each.ticket): each for each in found.items}
+    cells = _build_cells(found)
     causes = {each.row: each.cause for each in planned.plan.faults}
-    # Of rows with one number, the case belongs to the one that an import takes, or else to the first.
+    # If rows share a ticket number, the result goes to the row that an import accepts, or else to the first.
     ranked = sorted(tickets, key=lambda each: causes.get(each.row) not in {None, SheetCause.OTHER_TEXT})
     owners = {normalise_ticket_number(each.number): each.row for each in reversed(ranked)}
     returning = (row for row in owners.values() if row in planned.returns and planned.matches[row].case_id)

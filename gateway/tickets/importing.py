@@ -49,11 +49,11 @@ from gateway.tickets.sheet import Sheet, build_column_mapping
 
 # A request stops after this time and says what is left, so that no proxy gives up on it.
 _WITHIN_S = 20.0
-# With the longest texts, these still fit into one message; and reports wait for one such part at most.
+# A batch fits into one message even with the longest texts, and is short enough not to delay new reports.
 _BATCH_SIZE, _BATCH_TIMEOUT_S = 200, 30.0
 # Tickets that are sent together share a transaction, in intake and in each service that hears of them.
 _TICKETS_AT_ONCE = 50
-_OF_ROW = frozenset({"invalid", "unknown_grid", "text_too_short", "text_too_long"})
+_ROW_REFUSALS = frozenset({"invalid", "unknown_grid", "text_too_short", "text_too_long"})
 _MAX_FAULTS, _SAMPLES = 2_000, 20
 _Change = UpdateTicket | ReturnTicket | AddTicketChanges | ChangeTicketDeadline
 
@@ -70,7 +70,8 @@ def import_tickets(sheet: Sheet, grids: Mapping[str, str], *, key: UUID, dry_run
     new = {each.row for _, each, _ in entries if each.is_new and each.owner == each.row}
     changes = planning.fetch_changes(planned, sorted(plan.known | (new & planned.returns.keys())), key)
     found = (*plan.faults, *(fault for each in urgent.values() for fault in each.faults))
-    faults, taken = [each for each in found if each.row not in urgent], {*urgent, *plan.accepted}
+    faults = [each for each in found if each.row not in urgent]
+    taken = {*urgent, *plan.accepted}
     warnings = [each for each in dict.fromkeys(found) if each.row in urgent]
     warnings += parsing.list_warnings(each for each in planned.sheet.lines if each.number in taken)
     if dry_run or not sheet.match.is_settled:
@@ -136,22 +137,23 @@ def _run_import(
     pending = {each.row: each for each in changes if _list_commands(each)}
     independent = {row for row, each in waiting.items() if each.is_independent and row not in pending}
     # Rows are finished before the next ones begin, so that each is either done or left.
-    rows, until = deque(dict.fromkeys((*waiting, *pending))), time.monotonic() + _WITHIN_S
+    rows = deque(dict.fromkeys((*waiting, *pending)))
+    until = time.monotonic() + _WITHIN_S
     done, sent = list[tuple[Entry, TicketReceipt]](), list[object]()
     returned = list[ReturnedTicket | None]()
     while rows and (not (done or sent) or time.monotonic() < until):
-        part = [row := rows.popleft()]
-        while rows and len(part) < _TICKETS_AT_ONCE and independent.issuperset((row, rows[0])):
-            part.append(rows.popleft())
+        part = _pop_batch(rows, independent)
         if sending := [waiting.pop(each) for each in part if each in waiting]:
             if not (imported := _import_entries(sending, placing, key, faults)):
                 continue
             done += imported
-        for command in _list_commands(change) if (change := pending.get(row)) else ():
+        if (change := pending.get(part[0])) is None:
+            continue
+        for command in _list_commands(change):
             sent.append(command)
             if not isinstance(command, ReturnTicket):
                 send_command(command)
-            elif change and change.returned:
+            elif change.returned:
                 returned.append(_send_return(command, change.returned, faults))
     # A ticket that has its case is counted as new, even if its return was refused.
     new = {entry.ticket.row for entry, receipt in done if receipt.new}
@@ -175,8 +177,17 @@ def _run_import(
     )
 
 
+def _pop_batch(rows: deque[int], independent: set[int]) -> list[int]:
+    """Remove and return the next row or, if it is independent, a run of independent rows."""
+    batch = [rows.popleft()]
+    while rows and len(batch) < _TICKETS_AT_ONCE and independent.issuperset((batch[0], rows[0])):
+        batch.append(rows.popleft())
+    return batch
+
+
 def _list_commands(change: TicketChange) -> list[_Change]:
-    # Secrecy comes before the words of a return, and a return reopens the case for other new words.
+    # The order matters: confidentiality must precede a return's text, and the return reopens the case for
+    # the additions.
     return [each for each in (change.updating, change.returning, change.adding, change.rescheduling) if each]
 
 
@@ -187,7 +198,7 @@ def _send_return(
     try:
         receipt = send_command(command)
     except RemoteRefusal as refusal:
-        if refusal.code not in {*_OF_ROW, "not_found"}:
+        if refusal.code not in {*_ROW_REFUSALS, "not_found"}:
             raise
         if (fault := SheetFault(row=expected.row, cause=SheetCause.REFUSED)) not in faults:
             faults.append(fault)
@@ -234,7 +245,7 @@ def _import_entries(
     for entry, outcome in zip(entries, send_commands(commands, timeout_s=_BATCH_TIMEOUT_S), strict=True):
         if not isinstance(outcome, RemoteRefusal):
             imported.append((entry, outcome))
-        elif outcome.code in _OF_ROW:
+        elif outcome.code in _ROW_REFUSALS:
             faults.append(SheetFault(row=entry.ticket.row, cause=SheetCause.REFUSED))
         else:
             raise outcome

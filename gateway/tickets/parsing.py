@@ -97,7 +97,7 @@ def _read_key(line: Line, seen: Container[str]) -> str:
 
 
 def choose_fault(line: Line, faults: Sequence[SheetFault]) -> SheetFault | None:
-    """Return the fault that keeps a ticket out: that of its number or columns, or the first of `faults`."""
+    """Return why a row cannot be imported: a fault of its number or columns, or the first of `faults`."""
     try:
         _read_key(line, ())
     except _FaultyRowError as fault:
@@ -262,8 +262,9 @@ def read_moment(line: Line, column: str, *, otherwise: timedelta = timedelta()) 
             return None
         if clock:
             moment = _on_the_clock(day, clock)
-            # Platforms write a mere day with a time of zero. With a zone, an instant is meant.
-            return moment + otherwise if moment.time() == time() and not clock["zone"] else moment
+            # Platforms write a date without a time as 00:00. With a zone, midnight is really meant.
+            is_date_only = moment.time() == time() and not clock["zone"]
+            return moment + otherwise if is_date_only else moment
     except Unreadable, ValueError:
         return None
     if serial := _SERIAL.fullmatch(plain):

@@ -31,7 +31,7 @@ class Placing(NamedTuple):
     chosen: Mapping[str, str]
 
     def place(self, ticket: TicketRow) -> Placement:
-        """Return where a ticket lies; that may be unknown."""
+        """Return the place of a ticket, which may be `UNKNOWN_PLACE`."""
         stated = self.names.read_cell(self.chosen.get(str(ticket.row), ""))
         if stated is None:
             stated = self.names.read_cell(ticket.place)

@@ -22,7 +22,10 @@ _MATCHED_AT_ONCE, _COMPARED_AT_ONCE = 250, 60
 
 
 class PlannedSheet(NamedTuple):
-    """A `sheet` with each returned ticket once, under its own number; intake's `plan`; the rest by row."""
+    """A sheet with intake's plan for importing it. The dictionaries are by row number.
+
+    In `sheet`, a returned ticket appears once, under its number without a suffix.
+    """
 
     sheet: Sheet
     plan: asks.ImportPlan
@@ -34,11 +37,13 @@ class PlannedSheet(NamedTuple):
 
 def fetch_plan(sheet: Sheet, *, with_dangers: bool) -> PlannedSheet:
     """Return a sheet with the plan for all its rows."""
-    sheet, lines, returns = _resolve_deadlines(sheet), {}, {}
+    sheet = _resolve_deadlines(sheet)
+    lines, returns = {}, {}
     read = {line.number: return_marks.read(line, sheet) for line in sheet.lines}
     matches = _match({row: words for row, (words, _) in read.items()})
     for line in sheet.lines:
-        (words, found), lines[line.number] = read[line.number], line
+        words, found = read[line.number]
+        lines[line.number] = line
         if matches[line.number].has_suffix:
             lines[line.number], returns[line.number] = return_marks.move_suffix(line, words, found)
         elif words.is_marked:

@@ -38,14 +38,14 @@ _MARK_LENGTH = 5
 
 def use_return_deadline(line: Line) -> Line:
     """Return a line whose deadline is that of its return, if it has a column for that."""
-    return (
-        line._replace(cells={**line.cells, "due": cell}) if (cell := line.cells.get("return_due")) else line
-    )
+    cell = line.cells.get("return_due")
+    return line._replace(cells={**line.cells, "due": cell}) if cell else line
 
 
 def _read_status(line: Line, sheet: Sheet) -> str:
-    """Return what a row's status columns affirm. A yes stands for its heading, such as 是否重办."""
-    said, is_left_out = [], sheet.match.overrides.get("status") == ""
+    """Return the text of a row's status columns without negated ones. "Yes" under 是否重办 gives 重办."""
+    said = []
+    is_left_out = sheet.match.overrides.get("status") == ""
     reads_others = sheet.columns["status"] or (sheet.columns["kind"] and not is_left_out)
     for position, heading, name in sheet.heading.columns:
         is_other = reads_others and not name and _STATUS_HEADING.search(heading)
@@ -56,7 +56,7 @@ def _read_status(line: Line, sheet: Sheet) -> str:
 
 
 def _shares_reason_column(sheet: Sheet) -> bool:
-    """Return whether ordinary tickets have words in the column of reasons too, so that those mark nothing."""
+    """Return whether ordinary tickets also fill the column of reasons, so that it does not mark a return."""
     heading = compact(sheet.columns["return_reason"])
     if _IS_AGAIN.search(heading) or _IS_BACK.search(heading) or "return" in heading.lower():
         return False
@@ -65,8 +65,9 @@ def _shares_reason_column(sheet: Sheet) -> bool:
 
 
 def read(line: Line, sheet: Sheet) -> tuple[RowWords, ReturnRow]:
-    """Return what intake matches a line by, and what the line says of a return, if it is one."""
-    ticket, labelled = parsing.read_ticket(line)[0], _find_labelled_reason(line)
+    """Return the words by which intake matches a line, and the line's details in case it is a return."""
+    ticket, _ = parsing.read_ticket(line)
+    labelled = _find_labelled_reason(line)
     is_shared = _shares_reason_column(sheet)
     stated = None if is_shared and labelled else line.text("return_reason")
     reason = parsing.remove_caller(stated or labelled or "", line)[:MAX_TEXT_LENGTH]
@@ -76,7 +77,8 @@ def read(line: Line, sheet: Sheet) -> tuple[RowWords, ReturnRow]:
         TIME_MARK: str(parsing.read_moment(line, "returned") or ""),
         COUNT_MARK: count,
     }
-    status, suffix = _read_status(line, sheet), _SUFFIX.fullmatch(to_half_width(ticket.number))
+    status = _read_status(line, sheet)
+    suffix = _SUFFIX.fullmatch(to_half_width(ticket.number))
     is_explicit = bool(count or labelled is not None or _IS_AGAIN.search(status))
     has_sign = facts[TIME_MARK] or (reason and not is_shared) or _IS_BACK.search(status)
     words = RowWords(
@@ -95,9 +97,8 @@ def move_suffix(line: Line, words: RowWords, found: ReturnRow) -> tuple[Line, Re
     """Return a line without the suffix of its number, and its return with that number as a mark."""
     marks = (*found.notice.marks, _mark("number:", words.number.upper()))
     notice = replace(found.notice, marks=marks, is_explicit=found.notice.is_explicit or words.names_return)
-    return line._replace(cells={**line.cells, "number": Cell(words.base or "")}), replace(
-        found, notice=notice
-    )
+    without_suffix = line._replace(cells={**line.cells, "number": Cell(words.base or "")})
+    return without_suffix, replace(found, notice=notice)
 
 
 def _mark(name: str, value: str) -> str:
@@ -105,7 +106,7 @@ def _mark(name: str, value: str) -> str:
 
 
 def _get_lasting_part(labelled: str) -> str:
-    """Return what identifies a reason in remarks, which grow: its first sentence, and any further labels."""
+    """Return a reason's first sentence and further labels. These stay the same when remarks are appended."""
     return "".join((_SENTENCE_END.split(labelled)[0], *_IS_AGAIN.findall(labelled)))
 
 

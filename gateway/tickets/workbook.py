@@ -125,7 +125,7 @@ def write_into_sheet(
             position = end = end + 1
             grid[heading_row, position] = Cell(heading)
         for number, cells in results.items():
-            # What somebody has written as a result stays until there is one of ours, or the city rejects it.
+            # Keep a result that somebody typed into the file, unless we have one or the ticket was returned.
             if cells[index] or not is_result or number in returned:
                 grid[number, position] = Cell(cells[index])
     last_row = max(number for number, _ in grid)

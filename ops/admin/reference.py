@@ -25,7 +25,7 @@ class ReferenceAdmin:
     def load(self, command: LoadReference | LoadOutlines, *, dry_run: bool) -> ReferenceChanges:
         """Store what a file holds; with `dry_run`, only return what would change."""
         with open_service_database(self._databases, "registry") as database:
-            # What is not flushed is not stored.
+            # Unlike `writing`, `transaction` does not flush the unit of work, so a dry run stores nothing.
             begin = database.transaction if dry_run else database.writing
             with begin(make_operator_context()) as uow:
                 if isinstance(command, LoadOutlines):

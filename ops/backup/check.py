@@ -59,7 +59,7 @@ def check(cell: Cell, display: Display, *, scratch: Path) -> Checked:
         with download_backup(cell, connection, display, when=None, scratch=scratch) as backup:
             _check_keys(backup)
             if local.find_cell(connection) is None:
-                # On another machine, a backup without media must not pass with those of the live cell.
+                # An off-site backup must have its own media. The empty folder stops the use of the live ones.
                 (backup.folder / manifest.MEDIA_FOLDER).mkdir(exist_ok=True)
             with (
                 display.stage("Restoring into a scratch cell"),
@@ -113,14 +113,14 @@ def _inspect(copy: Cell, live: Cell, backup: Download) -> Checked:
         postgres.wait(running.check)
         with psycopg.connect(servers.databases.url("intake")) as connection:
             ((cases,),) = connection.execute("SELECT count(*) FROM cases").fetchall()
-        # The restore has opened them all, and has emptied the box of a vote in which it could not.
+        # The restore has deleted the ballots of any vote that it could not decrypt, so these are readable.
         with psycopg.connect(servers.databases.url("governance")) as connection:
             ((ballots,),) = connection.execute("SELECT count(*) FROM ballot_box").fetchall()
         names = _decrypt_names(copy, servers)
         files = {path for upload in list_upload_files(servers) for path in upload}
     finally:
         running.stop()
-    # Media that the backup leaves to the cell are not copied: between volumes there are no hard links.
+    # If the backup has no media, check the live cell's in place: hard links do not work across volumes.
     folder = copy.media if media.is_in(backup.folder) else live.media
     missing = [path for path in files if not (folder / path).is_file()]
     if left_out := sum((live.media / path).exists() for path in missing):

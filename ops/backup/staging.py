@@ -69,7 +69,8 @@ class Backup:
         """
         began_at = self._read_time()
         folder.mkdir()
-        needed = (1 + stays_on_disk) * sum(map(self._servers.databases.size, DATABASES)) + _SPARE_BYTES
+        copies = 2 if stays_on_disk else 1
+        needed = copies * sum(map(self._servers.databases.size, DATABASES)) + _SPARE_BYTES
         if shutil.disk_usage(folder).free < needed:
             raise OperatorError(
                 f"A backup needs {needed / 1e9:.1f} GB free on the cell's disk: docs/runbook/disk-full.md."
@@ -82,13 +83,13 @@ class Backup:
         return tuple(self._query_value("governance", _SEALED))
 
     def destroy_spent_keys(self) -> None:
-        """Destroy the keys of the votes whose count this backup holds; call it once the backup is safe."""
+        """Destroy the keys of votes that are already counted in this backup. Call it once that is stored."""
         for each in self._spent_keys:
             VoteKeys(self._cell.vote_keys).destroy(each)
 
     def _copy_cluster(self, folder: Path) -> None:
         if self._query_value("governance", _IS_SEALING):
-            # Asked before the copy begins, which may not hold a later count.
+            # Query before copying, because a vote that is counted later may not be counted in the copy.
             emptied = {*self._query_value("governance", _EMPTIED)}.difference(self.list_sealed_votes())
             self._spent_keys = emptied.intersection(VoteKeys(self._cell.vote_keys).list_votes())
         elif self._query_value("governance", _HAS_CLEAR):

@@ -147,7 +147,7 @@ def is_on_own_disk(cell: Cell, address: str) -> bool:
     try:
         return isinstance(place, places.Folder) and place.path.stat().st_dev == cell.folder.stat().st_dev
     except OSError:
-        # Whoever uses the place next says why it is away.
+        # The next use of the place reports the error.
         return False
 
 
@@ -166,7 +166,7 @@ def is_copy(cell: Cell, target: Target) -> bool:
 
 
 def is_displaced(cell: Cell, connection: Connection) -> bool:
-    """Return whether the cell backed up to this key place, just discovered, until another took over."""
+    """Return whether another cell has taken over this cell's key place. Call `connection.discover` first."""
     with suppress(OperatorError):
         own = load(cell)
         is_same_place = bool(own.writer) and own.keys == str(connection.key_place)

@@ -1,4 +1,4 @@
-"""One backup: first the keys, then the data; and thinning."""
+"""Makes a backup, sending the keys before the data, and thins out old backups."""
 
 import fcntl
 import shutil
@@ -109,7 +109,7 @@ def _connect_as_writer(cell: Cell) -> Iterator[tuple[Connection, Repository, Pat
 
 
 def _send_vote_keys(cell: Cell, backup: Backup, connection: Connection, work: Path) -> None:
-    """Give the key place the cell's keys of secret votes, and no others."""
+    """Make the key place hold exactly the cell's current keys of secret votes."""
     if not vote_keys.update_copy(cell, work / KEYS, needed=backup.list_sealed_votes()):
         return
     if (work / VOTE_KEYS).exists():
@@ -120,7 +120,7 @@ def _send_vote_keys(cell: Cell, backup: Backup, connection: Connection, work: Pa
 
 def _add_media(cell: Cell, folder: Path) -> list[str]:
     """Add the media to a staged folder, and return their paths in it."""
-    # restic follows a link on the way to what it is given, so the media are read where they are.
+    # restic follows links in the parents of its paths, so it reads the media in place.
     (folder / manifest.MEDIA_FOLDER).symlink_to(cell.media)
     names = {each.name for each in cell.media.iterdir()}.difference(media.list_working_files(cell.media))
     return [f"{manifest.MEDIA_FOLDER}/{name}" for name in sorted(names)]

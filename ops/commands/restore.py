@@ -137,7 +137,7 @@ class _Restoration:
     ) -> None:
         """Settle whether the result is the live cell or a copy, and check that the folder can take it.
 
-        A cell that `is_displaced` as the writer of these backups is not the live one any more.
+        `is_displaced` means that another cell has taken over these backups, so this one is not the live cell.
         """
         cell = self._cell
         if is_live is None and not cell.is_trial:
@@ -190,7 +190,7 @@ class _Restoration:
                 live_media=original and Cell(original).media,
             )
         if self._is_trial:
-            # Only now is it known where the servers keep their data.
+            # Mark it again: the saved command names the data folders, which the restore has just created.
             self._mark_as_trial(source, original)
 
     def show_next_steps(self) -> None:

@@ -55,7 +55,7 @@ class Manifest(msgspec.Struct, frozen=True, kw_only=True):
     ports: dict[str, int]
     files: dict[str, FileDigest]
     seal: str = ""
-    # Left out where it is unknown, so that the seal of a manifest without it holds.
+    # Omitted if unknown, so that the seals of manifests without this field stay valid.
     period: int | msgspec.UnsetType = msgspec.UNSET
     # The secret votes whose ballots need their key; left out if there are none.
     sealed_votes: tuple[UUID, ...] | msgspec.UnsetType = msgspec.UNSET

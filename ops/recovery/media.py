@@ -1,4 +1,4 @@
-"""The media of a cell whose backup has none, because it lies on the same disk as they do."""
+"""Restores the media when a backup has none. A backup on the cell's own disk leaves them out."""
 
 import os
 from collections.abc import Collection

@@ -29,7 +29,9 @@ def update_copy(cell: Cell, keys_file: Path, *, needed: Collection[UUID]) -> boo
     Keys that the cell has lost are first put back from the copy, if their votes are among the `needed`.
     Raises: OperatorError, OSError.
     """
-    path, known, folder = get_path(keys_file), _read(keys_file), VoteKeys(cell.vote_keys)
+    path = get_path(keys_file)
+    known = _read(keys_file)
+    folder = VoteKeys(cell.vote_keys)
     _add(cell, {each: known[each] for each in needed if each in known})
     held = {each: key for each in folder.list_votes() if (key := folder.read(each))}
     if held == known:
@@ -58,7 +60,8 @@ def lacks_ballots(backup: Manifest, keys_file: Path, cell: Cell | None = None) -
     if backup.ballots_apart:
         return not ballot_file.read(keys_file, backup)
     held = [] if cell is None else VoteKeys(cell.vote_keys).list_votes()
-    return not {*(backup.sealed_votes or ())} <= {*_read(keys_file), *held}
+    available = {*_read(keys_file), *held}
+    return not available.issuperset(backup.sealed_votes or ())
 
 
 def _add(cell: Cell, keys: dict[UUID, bytes]) -> None:

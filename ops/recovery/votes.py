@@ -36,7 +36,7 @@ def settle(cell: Cell, servers: Servers, display: Display, *, mode: str) -> None
     Raises: OperatorError.
     """
     keys = VoteKeys(cell.vote_keys)
-    # Governance keeps a key that this backup has no use for until a day after this time.
+    # Governance deletes an unneeded key a day after its file's time, so start that day now.
     for each in keys.list_votes():
         os.utime(keys.get_path(each))
     with psycopg.connect(servers.databases.url(_SERVICE), autocommit=True) as connection:

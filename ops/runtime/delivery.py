@@ -35,7 +35,7 @@ _NEEDED_TEXTS = {
 }
 _MISSED = "watch.missed"
 _WATCHED = "SELECT 1 FROM commitment WHERE alarm_at IS NOT NULL LIMIT 1"
-# News that gave way to other texts are no fault.
+# A text that was dropped to leave room for more important ones is not a failure.
 _NOT_DELIVERED = """
 SELECT channel, state, reason, count(*) FROM delivery
 WHERE reason <> '' AND changed_at > clock_timestamp() - interval '1 day'

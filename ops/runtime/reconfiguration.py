@@ -37,7 +37,7 @@ def change_process_counts(cell: Cell, display: Display, counts: dict[str, int]) 
         return
     changed = supervisor.reconfigure(build_programs(cell, Servers(cell), supervisor))
     for name in cell.processes:
-        # One that does not run was left out by an earlier change that was broken off.
+        # A stopped process was left behind by an interrupted reconfiguration.
         if name in changed or not supervisor.processes()[name].pid:
             _replace_process(cell, supervisor, display, name, is_changed=name in changed)
 

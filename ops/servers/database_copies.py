@@ -32,7 +32,7 @@ def check_room(databases: Databases, data: Path) -> None:
 def create(databases: Databases) -> None:
     """Copy the databases, unless an interrupted upgrade has copied them and begun to migrate."""
     with databases.connect() as connection:
-        # Ends the migration of a killed upgrade, which the server would go on with.
+        # The server may still be running a migration of an upgrade that was killed.
         connection.execute(_DISCONNECT, (list(map(databases.name, DATABASES)),))
         if any(_is_migrated(databases, each) for each in _find(connection, _COPIES)):
             return

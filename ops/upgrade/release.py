@@ -52,7 +52,7 @@ def upgrade(cell: Cell, display: Display) -> None:
     known = [each for name, each in supervisor.processes().items() if name in cell.processes]
     commit = checkout.find_commit(min((each.start for each in known if each.start), default=int(time.time())))
     version = fetch_version(cell, "gateway") or "that ran before"
-    # A backup must neither be cut off nor take the copies along.
+    # Hold the lock, so that no backup is interrupted or includes the temporary copies.
     with cell.locked("backup"):
         if servers.postgres is not None and any(each.pid for each in known):
             database_copies.discard(servers.databases)
@@ -92,17 +92,17 @@ def upgrade(cell: Cell, display: Display) -> None:
 
 
 def _check_new_code(servers: Servers, display: Display, *, needs_copy: bool) -> None:
-    """Find what can be found while the cell still works. Raises: OperatorError."""
+    """Run the checks that are possible before the cell is stopped. Raises: OperatorError."""
     with display.stage("Checking the new code, the broker and the disk"):
         run_module((__name__,), {})
-        # Any question shows whether the broker can be administered.
+        # The answer does not matter; the call fails if the broker cannot be administered.
         servers.broker.has_connections("gateway")
         if needs_copy and servers.postgres is not None:
             database_copies.check_room(servers.databases, servers.postgres.data)
 
 
 def _go_back(cell: Cell, servers: Servers, commit: str | None, version: str) -> str:
-    """Return to the copy and to the old code, whose settings supervisor still has; say how that ended."""
+    """Restore the copied databases and restart the old code. Return a message about the outcome."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     if servers.postgres is not None:
         try:

@@ -53,12 +53,11 @@ def pass_down_order(body: dict[str, Any], order_id: UUID) -> Response:
 
     The street keeps the order and its limit. Without a community, it takes the work back.
     """
-    command, to = command_id(principal().subject), body.get("community")
-    if (
-        to is not None
-        and to not in _add_communities(send_query(drafts.GetPassingTerms(order_id=order_id))).communities
-    ):
-        raise Invalid("choose one of your street's communities", field="community")
+    command = command_id(principal().subject)
+    if (community := body.get("community")) is not None:
+        terms = _add_communities(send_query(drafts.GetPassingTerms(order_id=order_id)))
+        if community not in terms.communities:
+            raise Invalid("choose one of your street's communities", field="community")
     return answer(send_command(drafts.PassDownOrder(command_id=command, order_id=order_id, **body)))
 
 

@@ -61,7 +61,7 @@ def phone_of_reporter(order_id: UUID) -> Response:
 
 
 def _list_units_at_work(order: OrderView) -> tuple[str, ...]:
-    """Return the caller's department, or her community and the street that it works for.
+    """Return the caller's department, or their community and the street that it works for.
 
     Raises: NotInHand unless the order is signed and the part is open.
     """

@@ -1,4 +1,4 @@
-"""Asks the register whose a caller's entitlements are, since governance knows them only by ids."""
+"""Looks up the owners of a caller's entitlements in the register, since governance has only their ids."""
 
 from msgspec.structs import replace
 

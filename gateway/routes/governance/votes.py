@@ -26,7 +26,7 @@ routes = Routes("votes", "Votes, from the draft to the cases that carry out the 
 
 VOTE = "/votes/<uuid:vote_id>"
 STEP = ("not_found", "illegal_transition", "stale_version", "key_reused")
-# Residents lead a vote as an election committee, and the district a recall; governance knows who does.
+# An election committee of residents runs an election, and the district a recall. Governance checks which.
 LEADERS = only(Role.COMMITTEE, Role.RESIDENT, Role.DISPATCHER)
 _DRAFTERS = only(Role.COMMITTEE, Role.DISPATCHER)
 _SAME = (

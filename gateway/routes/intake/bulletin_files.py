@@ -52,7 +52,7 @@ def bulletin_document(query: dict[str, Any]) -> Response:
     """Return a period's bulletin as a Word document. A frozen month keeps the template of that time."""
     bulletin = fetch_bulletin(**query)
     template = app_services().templates.find(bulletin.frozen_at).read()
-    return _attach(write_document(bulletin, template), "docx", *_name(bulletin, "通报"))
+    return _answer_with_file(write_document(bulletin, template), "docx", *_name_file(bulletin, "通报"))
 
 
 @routes.view(
@@ -61,7 +61,7 @@ def bulletin_document(query: dict[str, Any]) -> Response:
 def bulletin_workbook(query: dict[str, Any]) -> Response:
     """Return the tables of a period's bulletin as a workbook, with a sheet for each."""
     bulletin = fetch_bulletin(**query)
-    return _attach(write_tables(bulletin), "xlsx", *_name(bulletin, "统计表"))
+    return _answer_with_file(write_tables(bulletin), "xlsx", *_name_file(bulletin, "统计表"))
 
 
 @routes.view("GET", _TEMPLATE, _OPERATOR, answer=BulletinTemplate)
@@ -74,7 +74,7 @@ def bulletin_template() -> Response:
 @routes.view("GET", f"{_TEMPLATE}.docx", _OPERATOR, binary=(_TYPES["docx"],))
 def bulletin_template_file() -> Response:
     """Return the template that is in force."""
-    return _attach(app_services().templates.find().read(), "docx", "bulletin-template", "通报模板")
+    return _answer_with_file(app_services().templates.find().read(), "docx", "bulletin-template", "通报模板")
 
 
 @routes.view(
@@ -100,12 +100,12 @@ def restore_bulletin_template() -> Response:
     return Response(status=204)
 
 
-def _name(bulletin: Bulletin, kind: str) -> tuple[str, str]:
+def _name_file(bulletin: Bulletin, kind: str) -> tuple[str, str]:
     period = format_period(bulletin.since, bulletin.until)
     return f"bulletin-{bulletin.since}", f"{period}群众诉求办理情况{kind}"
 
 
-def _attach(content: bytes, ending: str, plain_name: str, name: str) -> Response:
+def _answer_with_file(content: bytes, ending: str, plain_name: str, name: str) -> Response:
     response = Response(content, content_type=_TYPES[ending])
     response.headers["Cache-Control"] = "private, no-store"
     response.headers["Content-Disposition"] = (

@@ -19,7 +19,10 @@ routes = Routes("case_persons", "The persons of an application, a dispute or a p
 
 
 def name_persons(person_ids: Collection[UUID]) -> None:
-    """Check that staff may name these persons in a case, and keep them. Raises: `not_found`, `conflict`."""
+    """Check that staff may name these persons in a case, and ask registry not to remove them.
+
+    Raises: `not_found`, `conflict`.
+    """
     send_query(CheckCasePersons(person_ids=tuple(person_ids)))
     send_query(KeepPersons(person_ids=tuple(person_ids)))
 

@@ -113,7 +113,7 @@ def answer_canvass(body: dict[str, Any], canvass_id: UUID) -> Response:
     """
     uploads = body.pop("evidence")
     message = AnswerCanvass(command_id=command_id(principal().subject), canvass_id=canvass_id, **body)
-    message = _heed_note(message)
+    message = _escalate_danger_in_note(message)
     if message.failed:
         # The case comes first, so that no failure is ever on record without one.
         draft = send_query(DraftCanvassCase(given=message))
@@ -125,16 +125,14 @@ def answer_canvass(body: dict[str, Any], canvass_id: UUID) -> Response:
     return answer(send_command(message))
 
 
-def _heed_note(message: AnswerCanvass) -> AnswerCanvass:
+def _escalate_danger_in_note(message: AnswerCanvass) -> AnswerCanvass:
     """Turn a roll call's "safe" into "in danger" if its note describes a danger to life."""
     if message.result is not CanvassResult.PASSED or message.corrects or not find_dangers([message.note]):
         return message
     is_roll_call = send_query(DraftCanvassCase(given=message)).danger
-    return (
-        replace(message, result=CanvassResult.FAILED, failed=(0,), needs_supplies=UNSET)
-        if is_roll_call
-        else message
-    )
+    if not is_roll_call:
+        return message
+    return replace(message, result=CanvassResult.FAILED, failed=(0,), needs_supplies=UNSET)
 
 
 def _build_report(draft: CanvassCaseDraft, uploads: list[UUID]) -> ReportCase:

@@ -129,7 +129,7 @@ def _identify(provider: IdentityProvider, ticket: Ticket, authorization_code: st
 
     @after_this_request
     def keep(response: Response) -> Response:
-        # The provider's answer counts once there, so a repeat needs what we know from it.
+        # The provider accepts its code only once, so keep the verified identity for a repeated request.
         return (
             _delete_ticket_cookie(response)
             if response.status_code == HTTPStatus.CREATED
