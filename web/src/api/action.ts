@@ -8,7 +8,8 @@ export function errorMessage(error: unknown): string {
   if (!(error instanceof Problem && error.detail)) return title
   // The title of a conflict guesses at a duplicate, which its detail may contradict.
   if (error.code === 'conflict') return error.detail.charAt(0).toUpperCase() + error.detail.slice(1)
-  return title + (/[.。]$/.test(title) ? ' ' : inChinese() ? '：' : ': ') + error.detail
+  if (/[.。]$/.test(title)) return `${title} ${error.detail}`
+  return title + (inChinese() ? '：' : ': ') + error.detail
 }
 
 /** The busy and error state of a form, or of anything else that a person waits for. */

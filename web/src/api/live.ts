@@ -7,7 +7,7 @@ import { href, url } from './routes'
 const DEBOUNCE_MS = 400
 /** The interval between refreshes while events keep arriving. */
 const THROTTLE_MS = 1000
-/** A page without a stream reads again after about this long, and less often each time. */
+/** The first polling interval of a page without an event stream. Later intervals are longer. */
 const POLL_MS = 30_000
 /** The longest intervals, as multiples of the first. Thousands of phones may be without a stream. */
 const DESK_BACKOFF = 2
@@ -59,14 +59,14 @@ function onDecisionChanged({ data }: MessageEvent<string>): void {
     setTimeout(() => scheduleRefresh(change), Math.random() * JITTER_MS)
 }
 
-/** Send the district's live figures to a listener, or with null stop that. */
+/** Set the listener for the district's live figures; null removes it. */
 export function setOverviewListener(listener: typeof overviewListener): void {
   overviewListener = listener
   refresh(Infinity)
   reconnect()
 }
 
-/** Unless a stream opens meanwhile, read everything again after a while, and ask for a stream again. */
+/** Schedule a full reload and a new attempt to connect. Both are cancelled if a stream opens first. */
 function schedulePoll(): void {
   clearTimeout(pollTimer)
   pollTimer = setTimeout(
@@ -109,7 +109,7 @@ function reconnect(): void {
     if (!signedOut.value) notifyReconnected!()
     schedulePoll()
   }
-  // A proxy may hold a stream back without ever refusing it.
+  // A proxy may stall a stream without any error, so poll until it opens.
   schedulePoll()
 }
 

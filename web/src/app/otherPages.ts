@@ -1,4 +1,4 @@
-/** The routes on which few visits begin. The list of the files that each needs would weigh on every first visit. */
+/** The routes that are rarely a visit's first page. They load lazily, to keep their file lists out of the entry. */
 import type { Page } from '../router/router'
 
 /** The pages that a phone needs without a network. */

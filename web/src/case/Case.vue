@@ -40,7 +40,9 @@ const step = defineModel<string>('step', { default: '' })
 /** A step's form has been sent. */
 const emit = defineEmits<{ done: [step: string, receipt: unknown] }>()
 defineSlots<{
-  /** The bar's buttons. While it is empty, the bar offers the user's steps. A procedure has its own forms for `replaced`. */
+  /**
+   * The bar's buttons; by default the user's steps. `replaced` are the steps for which a procedure has its own forms.
+   */
   actions?(steps: { replaced: string[] }): unknown
   /** Further entries of the bar's menu. */
   menu?(): unknown
@@ -54,7 +56,7 @@ const AddedSince = defineAsyncComponent(() => import('./steps/AddedSince.vue'))
 const Orders = defineAsyncComponent(() => import('./Orders.vue'))
 const Seal = defineAsyncComponent(() => import('./Seal.vue'))
 
-/** Whoever skims through a list has moved on by then, so what is of second rank is never asked for. */
+/** Secondary data loads after this delay, so that skimming through a list does not request it. */
 const SETTLE_MS = 400
 
 const { claims, openForms } = provideBar()

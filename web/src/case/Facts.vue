@@ -19,7 +19,7 @@ const props = defineProps<{
   subject: CaseView | OrderView
   names: Names
   isWorkOpen?: boolean
-  /** Beside a case at a desk, whose heading has the number. */
+  /** True in the side rail at a desk, where the page's heading already shows the number. */
   isInRail?: boolean
   placeLink?: string | undefined
 }>()

@@ -26,7 +26,7 @@ const colleagueItems = computed(() =>
     hint: colleague.roles.map(role => words.roles[role] ?? role).join(' '),
   })),
 )
-/** Whoever hands a case to another office knows the role, and seldom a name. */
+/** Find colleagues by role. Staff who hand a case to another office seldom know a name there. */
 const findByRole = (typed: string): string[] =>
   colleagueItems.value.filter(({ hint }) => hint.toLowerCase().includes(typed)).map(({ key }) => key)
 

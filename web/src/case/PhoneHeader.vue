@@ -14,7 +14,7 @@ import { t } from './words'
 const props = defineProps<{ view: CaseView | null; subject: CaseView | OrderView; state: string }>()
 
 const isUnconfirmedDanger = computed(() => awaitsDangerDecision(props.subject))
-/** A limit of the staff would be mistaken for the resident's own, such as that of an appeal. */
+/** Whether the deadline is the staff's. A resident could mistake it for their own, such as that of an appeal. */
 const isLimitOfStaff = computed(() => {
   const { subject, view } = props
   if (subject.state === 'checked' || (view?.mine && subject.state === 'answered')) return hasOwnWords(subject)

@@ -40,7 +40,7 @@ const formSubject = computed(() => {
   return { ...props.view, ...(hasMediaField ? { fixed: { media: media_id } } : { media_id }) }
 })
 
-/** The selected file is all that the report says. */
+/** Whether removing the selected file would leave the report empty. */
 const emptiesReport = computed(
   () =>
     selection.value?.step === 'remove_evidence' &&

@@ -19,7 +19,7 @@ const own = computed(() => stepWordsOf(props.view))
 const explainingEvent = computed(() => {
   const { state, mine, city_returns: returns = [] } = props.view
   const found = findExplainingEvent(props.lines, state)
-  // Staff read of a reopening by the city in its own notice.
+  // Staff see a reopening by the city in a separate notice.
   const isByCity = found?.step === 'reopen' && returns.some(({ at }) => Date.parse(at) === Date.parse(found.at))
   return isByCity && !mine ? undefined : found
 })

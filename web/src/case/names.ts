@@ -9,7 +9,7 @@ import { retryLater } from '../session/session'
 /** Returns the name that a code had at a given time, or an ellipsis while it is unknown. */
 type NameAt = (code: string, at: string) => string
 
-/** The case that the names are for. Without it, the day alone tells the meanings of a category's code apart. */
+/** The case that the names are for. Without it, a reused category code is resolved by the date alone. */
 type Subject = () => Classified | null | undefined
 
 export interface Names {

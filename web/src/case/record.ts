@@ -12,7 +12,7 @@ export interface CaseRecord {
   ledger: ComputedRef<DeadlineView[]>
 }
 
-/** Returns the files of a case that a list has loaded ahead, which show until the case's own have arrived. */
+/** Returns a case's files as a list has prefetched them. They are shown until the case's own request returns. */
 export const PREFETCHED_FILES: InjectionKey<(caseId: string) => EvidenceFile[] | undefined> = Symbol()
 
 /** Return a timeline's entries, with the text of each conference resolution filled in. */

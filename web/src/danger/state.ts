@@ -10,7 +10,7 @@ const CLOSED_STEP = 5
 export const isLiveDanger = ({ danger, step }: Pick<CaseSummary, 'danger' | 'step'>): boolean =>
   !!danger && step > 0 && step <= HANDLING_STEP
 
-/** Return the look of a case, if it is a live danger. */
+/** Return a case's certainty if it is a live danger. */
 export const liveCertainty = (summary: Pick<CaseSummary, 'danger' | 'step' | 'certain'>): Certainty | undefined =>
   isLiveDanger(summary) ? certaintyOf(summary) : undefined
 

@@ -21,7 +21,7 @@ import SearchBox from './search/SearchBox.vue'
 const props = defineProps<{
   /** Left out by a page that has a main heading of its own. */
   title?: string
-  /** The way to a page below its section, ending with the page itself. */
+  /** The breadcrumbs below the section, ending with the page itself. */
   trail?: readonly { name: string; to?: string | undefined }[] | undefined
 }>()
 defineSlots<{

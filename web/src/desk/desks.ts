@@ -14,7 +14,7 @@ export interface Desk {
   name?: keyof typeof t.desks
   /** The roles that see the tab. The server enforces permissions. */
   roles?: readonly string[]
-  /** Hides the tab where it is of no use, as in a district that does without its part. */
+  /** Hides the tab where it is of no use, for example if the district has turned off that part of the system. */
   isShown?: () => boolean
   page?: Page
 }
@@ -24,7 +24,7 @@ const CENTRE = ['dispatcher', 'inspector']
 const DISTRICT = [...CENTRE, 'archivist', 'operator']
 const CASE_READERS = [...COMMUNITY, ...DISTRICT, 'department', 'grid_worker']
 
-/** A property company or a street office gives no tasks to communities. */
+/** Whether the user works for a property company or a street office. These give no tasks to communities. */
 const isLocalOfficer = (): boolean =>
   account.value?.roles.length === 1 &&
   departments.value.some(({ code, is_local }) => is_local && code === account.value?.department)

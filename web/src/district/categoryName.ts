@@ -2,7 +2,7 @@ import { categories } from '../session/session'
 import { startOfDay } from '../time/calendar'
 import { nameOf } from '../words/words'
 
-/** A case, an order or anything else that got a category at some time. */
+/** Anything that has a category, such as a case or an order. */
 export interface Classified {
   category?: string | null | undefined
   meaning?: number | null | undefined

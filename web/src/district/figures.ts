@@ -15,7 +15,9 @@ export interface Counts {
 /** The rates that lead the cockpit and the reports. The completion rate is last: it says little of a short period. */
 export const MAIN_RATES = ['on_time', 'overall_satisfaction', 'completion'] as const
 
-/** An earlier period's cases have had longer to be closed, so its completion rate is no measure for a later one's. */
+/**
+ * Return whether a figure can be compared between periods. The completion rate cannot: older cases have had more time.
+ */
 export const isComparable = (figure: string): boolean => figure !== 'completion'
 
 /** Return what stands in place of a comparison of the completion rate. */

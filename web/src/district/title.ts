@@ -12,7 +12,7 @@ export function inOneLanguage(text: string, sentences = fixedSentences.value): s
   const chineseLength = text.indexOf('。 ') + 1
   if (!chineseLength) return text
   if (!sentences) void import('../words/stored').then(({ SENTENCES }) => (fixedSentences.value = SENTENCES))
-  // Until the list has loaded, a Chinese sentence before an English one is taken to be on it.
+  // Until the list of fixed sentences has loaded, assume that Chinese followed by English is one of them.
   const looksFixed = /^[A-Z][ -~]+$/.test(text.slice(chineseLength + 1))
   const sentence = sentences ? sentences.find(each => each.startsWith(text)) : looksFixed && text
   if (!sentence) return text

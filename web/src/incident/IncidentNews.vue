@@ -23,7 +23,9 @@ const title = computed(() => {
   const outage = t.outages[props.incident.supply ?? 'none']
   return props.incident.title.includes(outage) ? props.incident.title : `${outage} · ${props.incident.title}`
 })
-/** Undefined while all buildings are alike, and for one outside the area. */
+/**
+ * Whether the user's building is restored. Undefined if all buildings have the same state, or it is outside the area.
+ */
 const isOwnRestored = computed(() =>
   isPartlyRestored(props.incident) ? isRestored(props.incident, findPlace(props.building)) : undefined,
 )

@@ -10,7 +10,7 @@ import { formatState, isPartlyRestored } from './buildings'
 import { formatEstimate } from './estimate'
 import { t } from './words'
 
-/** Offers an announced incident's progress for a group. */
+/** Lets staff copy an announced incident's progress for a residents' chat group. */
 const props = defineProps<{ incident: PublicIncident }>()
 void readNames()
 

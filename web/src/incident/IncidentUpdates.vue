@@ -9,7 +9,7 @@ import { t } from './words'
 const props = defineProps<{ incident: PublicIncident }>()
 
 const all = computed(() => [props.incident.latest ?? [], props.incident.earlier ?? []].flat())
-/** The system's notice of a resumption has no department either, and must not displace the centre's words. */
+/** Return who wrote an update. A resumption notice counts separately, so that it does not hide the centre's update. */
 const authorOf = ({ department, at }: IncidentUpdate) =>
   department ? 'lead' : at === props.incident.resumed_at ? 'resumption' : 'centre'
 const current = computed(() =>

@@ -20,7 +20,7 @@ export function listBuildings(incident: PublicIncident): PlaceView[] {
     .filter(each => liesIn(each, incident.places))
 }
 
-/** Name chosen buildings for a request, which has room for few: a grid stands for all its buildings in the area. */
+/** Return the codes to send for some buildings. A request takes few, so a fully chosen grid is sent as one code. */
 export function toCodes(chosen: readonly PlaceView[], area: readonly PlaceView[]): string[] {
   const partlyChosen = new Set(area.filter(each => !chosen.includes(each)).map(gridOf))
   return [...new Set(chosen.map(each => (partlyChosen.has(gridOf(each)) ? each.code : gridOf(each)!)))]

@@ -1,4 +1,4 @@
-/** The area of an incident in the places where its main case stands, which itself lies in one grid only. */
+/** Shows an incident's whole area in place of its main case's single grid. */
 import { shallowReactive } from 'vue'
 import { api } from '../api/client'
 import { url } from '../api/routes'

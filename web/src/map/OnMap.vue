@@ -12,7 +12,7 @@ const { staysOpen } = defineProps<{
   staysOpen?: boolean
 }>()
 
-/** Whoever skims through a list has moved on by then, and no map is built in vain. */
+/** The map is built after this delay, so that skimming through a list builds none. */
 const SKIMMING_MS = 400
 const startsOpen = staysOpen && !!localStorage.isMapOpen
 const isOpen = ref(startsOpen)

@@ -11,7 +11,7 @@ import ItemRow from '../ui/ItemRow.vue'
 import Loop from '../ui/Loop.vue'
 import { named } from '../words/words'
 
-/** The cases that the user has reported or follows, or the first `limit` of them: her words, who acts, and by when. */
+/** The cases that the user has reported or follows (at most `limit`), each with its text, who acts next and by when. */
 const props = defineProps<{ page: CasePage | null; limit?: number }>()
 
 const titleOf = useOwnTitles()

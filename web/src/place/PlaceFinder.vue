@@ -12,7 +12,7 @@ import { sortByProximity, findPlace } from './place'
 const props = defineProps<{ among: PlaceView[]; here?: Point | null }>()
 const emit = defineEmits<{ chosen: [item: { key: string }] }>()
 
-/** The stored places are shown at once and checked behind them. Lists that have not changed are not sent again. */
+/** Stored places older than this are shown at once and revalidated in the background. */
 const MAX_AGE_MS = 30_000
 void refreshReferenceData(MAX_AGE_MS)
 

@@ -30,7 +30,7 @@ export interface PlaceDraft extends Place {
   scanned?: { grid: string; address: string }
 }
 
-/** Return whether a draft's place is only what its words name. */
+/** Return whether a draft's place is just the building that was filled in from its text. */
 export const isBuildingFilled = ({ grid, home, filledBuilding, scanned }: PlaceDraft): boolean =>
   grid === filledBuilding && grid !== scanned?.grid && !home
 

@@ -53,7 +53,7 @@ const departmentsStay = keepsDepartments(props.step, props.view)
 /** A case's result is being checked from a desk, not on site by a grid worker. */
 const isDeskCheck = props.step.endsWith('_check') && !hasRole('grid_worker')
 const isPassCheck = props.step === 'pass_check'
-/** A resident may speak what she adds or answers. The recordings are sent among the step's `evidence`. */
+/** A resident may record an addition or an answer. The recordings are sent in the step's `evidence`. */
 const maySpeak = ['add_text', 'answer_question'].includes(props.step) && hasRole('resident')
 const isDisputed = inject(IS_DISPUTED, ref(false))
 const own = computed(() => stepWordsOf(props.view))

@@ -215,8 +215,11 @@ export function requiredGroups(schema: FormSchema, needs: string[]): string[][] 
 export function findErrorField(schema: FormSchema, { code, faults }: Problem): string | undefined {
   const names = schema.fields.map(({ name }) => name)
   const named = Object.keys(faults).find(name => names.includes(name))
+  if (named) return named
   const need = NEED_BY_ERROR_CODE[code] ?? (code === 'evidence_missing' ? faults.missing : undefined)
-  return named ?? (need ? (FIELDS_BY_NEED[need] ?? [need]).find(name => names.includes(name)) : undefined)
+  if (!need) return undefined
+  const candidates = FIELDS_BY_NEED[need] ?? [need]
+  return candidates.find(name => names.includes(name))
 }
 
 /** Return an error message for each field that is missing or too short. */

@@ -18,7 +18,7 @@ export const toLocalDay = (at: Time): string => toLocalMinute(at).slice(0, 10)
 
 export const addDays = (at: Time, days: number): string => toLocalDay(new Date(at).getTime() + days * DAY_MS)
 
-/** Return the last day before a due time. One at midnight ends the day before. */
+/** Return the day on which something is due. A deadline at midnight belongs to the previous day. */
 export const dueDay = (at: Time): string => toLocalDay(new Date(at).getTime() - 1)
 
 /** Return today, or a day relative to it. */

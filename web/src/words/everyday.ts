@@ -66,7 +66,7 @@ export const LEAST_OFFERED_SHARE = 0.8
 
 /** People name their matter early, so only so many characters are read. */
 const OPENING_SPAN = 300
-/** With this factor on cosines, a guess's share is about how often it is right. */
+/** The softmax scale of the cosines. It is tuned so that a guess's share is about its chance of being right. */
 const SHARPNESS = 25
 
 type Vector = Map<string, number>
@@ -111,7 +111,7 @@ function measureNaming(name: string, text: string): number {
   return pairs.filter(pair => text.includes(pair)).length / (pairs.length || 1)
 }
 
-/** Return the one of some categories that a text names best, if it has at least half of its name. */
+/** Return the category whose name best matches a text, if the text has at least half of that name. */
 function findNamed(text: string, kin: Category[]): Category | undefined {
   const [first, second] = kin
     .map(category => ({ category, share: measureNaming(category.name_zh, text) }))
@@ -128,7 +128,8 @@ export function guessCategory(text: string, categories: Category[]): { code: str
   const cosines = samples.map(sample => typed.reduce((sum, [key, value]) => sum + value * (sample.get(key) ?? 0), 0))
   const best = Math.max(...cosines)
   const likeliest = categories[cosines.indexOf(best)]!
-  // Those that resemble one standard category share its words. The one that the text names has no rival among them.
+  // Categories that resemble the same standard one have the same sample words. If the text names one of them, the
+  // others do not count against it.
   const like = likeliest.traits?.resembles
   const kin = like ? categories.filter(each => each.traits?.resembles === like) : []
   const named = findNamed(text.slice(0, OPENING_SPAN), kin)

@@ -15,7 +15,7 @@ export function resultName(result: keyof typeof t.results | null, { subject, is_
   return result === 'gone' ? t.gone[subject] : t.results[result ?? 'unvisited']
 }
 
-/** Return the name of the answer that somebody is in no danger, but lacks what the incident has cut off. */
+/** Return the label of the answer "safe, but without the supply that the incident has cut off". */
 export const lackName = ({ supply }: CanvassView): string => t.lacks[supply ?? 'none']
 
 /** Return the name of a target's or an answer's result. */

@@ -6,7 +6,7 @@ import ErrorMessage from '../../ui/ErrorMessage.vue'
 import { words } from '../../words/words'
 import { t } from './words'
 
-/** Says that a history is loading, has failed or lacks a part. A complete one without open matters says so. */
+/** Shows that a history is loading, has failed, is incomplete, or has no open matters. */
 const { query } = defineProps<{ query: Query<History>; isEmpty: boolean }>()
 const { data, error } = query
 </script>

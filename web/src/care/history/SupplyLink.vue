@@ -2,7 +2,7 @@
 import type { HistoryEntry } from '../../api/types'
 import { t } from './words'
 
-/** Opens an application that waits for papers at the form for those that were brought. */
+/** For an application with missing papers: a link to the form that records the papers brought in. */
 defineProps<{ entry: HistoryEntry }>()
 </script>
 

@@ -2,7 +2,7 @@
 import { hasRole } from '../../session/session'
 import { t } from './words'
 
-// Says what a list of open matters leaves out. It is the same for every household, so it hints at nothing.
+// Says which kinds of matter are never listed. Every household gets the same note, so it reveals nothing.
 </script>
 
 <template>

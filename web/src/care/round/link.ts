@@ -2,7 +2,7 @@ import type { CommitmentView } from '../../api/types'
 import { hasDesk, wideScreen } from '../../router/router'
 import { hasRole } from '../../session/session'
 
-/** Return the path of the day's list. It is the first page of a grid worker who has no desk or orders to open on. */
+/** Return the path of today's list. It is the home page of a grid worker who has no desk or orders. */
 export const todayPath = (): string =>
   hasRole('grid_worker') && !hasRole('department') && !(hasDesk.value && wideScreen.matches) ? '/' : '/today'
 

@@ -22,7 +22,7 @@ const residents = computed(() => door.value?.items ?? [])
 const options = computed(() =>
   residents.value.map(({ person_id, name, age }) => ({ value: person_id, label: care.person(name, age) })),
 )
-/** The register itself asks for heirs, once it knows of the owner's death. */
+/** The kinds of update on offer. Heirs are not entered here: the register asks for them after an owner's death. */
 const kinds = computed(() =>
   Object.entries(kindWords.kinds)
     .filter(([kind]) => kind !== 'inheritance' || values.value.kind === kind)

@@ -5,7 +5,7 @@ import { useAbsences } from './absences'
 import { t as adviceWords } from './advice/words'
 import { t } from './words'
 
-/** Has whoever approves or upholds confirm that they know of the applicant's death or departure. */
+/** Asks the user to confirm, before approving or upholding, that they know the applicant has died or left. */
 const props = defineProps<{ finding: string | null }>()
 const isNoted = defineModel<boolean | null>({ required: true })
 

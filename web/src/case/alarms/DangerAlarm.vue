@@ -27,7 +27,7 @@ import { t } from './words'
 const props = defineProps<{
   /** Limits the alarm to this case, and turns off the shortcuts. */
   only?: string
-  /** The cases selected on the page. Of equally certain dangers, theirs are shown first. */
+  /** The cases selected on the page. Among equally certain dangers, those of these cases are shown first. */
   selectedIds?: string[]
 }>()
 const emit = defineEmits<{ answered: [caseId: string]; asks: [isAsking: boolean] }>()

@@ -60,7 +60,7 @@ const answerAll = (dangers: OpenDanger[], isConfirmed: boolean) =>
     refreshAll()
   })
 
-/** The confirmed danger about whose rescue the dispatcher is being asked. */
+/** The id of the confirmed danger for which the question "call off the rescue?" is open. */
 const recallingId = ref('')
 function undo(danger: OpenDanger) {
   if (answers.get(danger.case_id)) recallingId.value = danger.case_id

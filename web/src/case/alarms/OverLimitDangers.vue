@@ -19,7 +19,7 @@ const groups = computed(() => {
     const key = [each.grid, each.text.replace(/\d+/g, '')].join()
     groupsByKey.set(key, [...(groupsByKey.get(key) ?? []), each])
   }
-  // Of equally certain ones, a unique report is the likeliest to be real.
+  // Among equally certain groups, the smallest come first: a unique report is the likeliest to be real.
   return [...groupsByKey.values()].sort((a, b) => byCertainty(a[0]!, b[0]!) || a.length - b.length)
 })
 const sending = useAction()

@@ -15,7 +15,7 @@ if (bar) {
     if (document.activeElement === document.body) opener?.focus({ preventScroll: true })
   })
 }
-// The button that opened the form is hidden, and must not take the focus with it.
+// Move the focus into the form, because the button that opened it gets hidden.
 watch(
   element,
   area => {

@@ -46,7 +46,8 @@ const lacksRedaction = computed(
 const idleMessage = computed(() => {
   if (hasPaneButtons.value || chosen.value.primary) return ''
   const role = !order.value && t.roles[view.value?.waits_for ?? '']
-  return role ? t.waitsFor(role) : offers.value.length ? '' : t.nothingLeft
+  if (role) return t.waitsFor(role)
+  return offers.value.length ? '' : t.nothingLeft
 })
 
 useKeys(() =>

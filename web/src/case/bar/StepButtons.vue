@@ -7,9 +7,10 @@ import type { Offer } from './offers'
 const props = defineProps<{ buttons: Offer[]; primary: Offer | undefined }>()
 const emit = defineEmits<{ open: [step: string] }>()
 
-const isMain = useIsMain(() =>
-  !props.primary ? RANK.none : props.primary.step === 'sign' ? RANK.signature : RANK.step,
-)
+const isMain = useIsMain(() => {
+  if (!props.primary) return RANK.none
+  return props.primary.step === 'sign' ? RANK.signature : RANK.step
+})
 </script>
 
 <template>

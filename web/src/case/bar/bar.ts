@@ -4,11 +4,11 @@ import { computed, inject, onScopeDispose, provide, ref, shallowReactive, type I
 interface Bar {
   buttonArea: Ref<HTMLElement | undefined>
   formArea: Ref<HTMLElement | undefined>
-  /** While a form is open, it stands in place of the buttons. */
+  /** The number of open forms. An open form replaces the buttons. */
   openForms: Ref<number>
   /** A pane has filled the bar with its own buttons, and chooses the main one. */
   hasPaneButtons: Ref<boolean>
-  /** The parts that have a main step, and how much it matters. */
+  /** One function for each component that has a main step. It returns that step's `RANK`. */
   claims: Set<() => number>
 }
 
@@ -29,10 +29,10 @@ export function provideBar(): Bar {
 /** Return the bar of the surrounding case. A phone has none. */
 export const useBar = (): Bar | null => inject(BAR, null)
 
-/** Which main step is filled if several parts have one. */
+/** Priorities of main steps. Only the highest gets the bar's primary button. */
 export const RANK = { none: 0, fallback: 1, step: 2, conclusion: 3, procedure: 4, signature: 5, review: 6, danger: 7 }
 
-/** Return whether the caller's main step is the one filled button of the bar. */
+/** Return whether the calling component's step has the highest rank, and so gets the primary button. */
 export function useIsMain(rank: () => number): Ref<boolean> {
   const bar = useBar()
   bar?.claims.add(rank)

@@ -4,7 +4,7 @@ import { allows } from '../../api/steps'
 import type { CaseView } from '../../api/types'
 import { t } from './words'
 
-/** Tells staff why the community does not read a case or its later words, and a dispatcher what she can do. */
+/** Tells staff why a case or its additions are hidden from the community, and a dispatcher what they can do. */
 const props = defineProps<{ view: CaseView }>()
 const reason = computed(() => props.view.kept_for!)
 </script>

@@ -11,7 +11,7 @@ import { useCase } from '../view/state'
 import { t } from '../words'
 import Deadline from './Deadline.vue'
 
-/** Beside a case: its deadline, what a pane adds, its facts, whom to call, and related cases once it `isSettled`. */
+/** A case's side rail: deadline, a pane's own content, facts and contacts. Related cases load once `isSettled`. */
 defineProps<{ deadline: DeadlineSpan | null; activeOrder: OrderView | undefined; isSettled: boolean }>()
 
 const OrderParts = defineAsyncComponent(() => import('../OrderParts.vue'))
@@ -29,9 +29,10 @@ const placeLink = computed(() => {
   const { household, building, community } = view.value ?? {}
   const ownCommunity = account.value?.community
   if (!mayOpenHomes() || (ownCommunity && ownCommunity !== community)) return undefined
-  return household ? householdLink(household) : building ? buildingLink(building.code) : undefined
+  if (household) return householdLink(household)
+  return building ? buildingLink(building.code) : undefined
 })
-/** The category as it is defined today, unless its code has got another meaning. */
+/** The current definition of the case's category, unless its code has since been reused for another. */
 const category = computed(() => {
   const found = categories.value.find(({ code }) => code === subject.value.category)
   const meaning = view.value?.traits?.meaning ?? order.value?.meaning

@@ -36,7 +36,10 @@ const elapsedFraction = computed(() =>
 )
 const daysLeft = computed(() => daysBetween(now(), due.value))
 const nearDay = computed(() => [deskWords.today, deskWords.tomorrow][daysLeft.value])
-const tone = computed(() => (isLate.value ? 'late' : daysLeft.value ? undefined : 'wait'))
+const tone = computed(() => {
+  if (isLate.value) return 'late'
+  return daysLeft.value ? undefined : 'wait'
+})
 const explanation = computed(() => {
   if (props.isDecided && props.span.reason === 'initial') return t.asDecided
   if (

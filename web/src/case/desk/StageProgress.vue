@@ -20,7 +20,7 @@ const props = defineProps<{
   actorName: (entry: TimelineEntry) => string
 }>()
 
-/** A stage has no room for the year, which the timeline gives. */
+/** The format of a stage's date. There is no room for the year, which the timeline shows. */
 const DAY = { month: 'short', day: 'numeric' } as const
 
 const own = computed(() => stepWordsOf(props.view))

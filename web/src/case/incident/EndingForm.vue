@@ -9,7 +9,7 @@ import EstimateField from './EstimateField.vue'
 import ResultField from './ResultField.vue'
 import { t } from './words'
 
-/** Asks which buildings are restored. `whyNotAll` replaces the button while the last one has to wait for the order. */
+/** Asks which buildings are restored. If the last one has to wait for the order, `whyNotAll` replaces the button. */
 const props = defineProps<{ ending: Ending; whyNotAll: string; onCancel?: (() => void) | undefined }>()
 const emit = defineEmits<{ done: [] }>()
 

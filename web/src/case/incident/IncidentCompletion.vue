@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import { useCase } from '../view/state'
 import CompletionQuestion from './CompletionQuestion.vue'
 
-/** Makes one job of completing an incident's order, whose form is in the slot, and of ending the incident. */
+/** Completes an incident's order and ends the incident in one step. The slot holds the order's form. */
 defineProps<{ orderId: string; onCancel?: (() => void) | undefined }>()
 defineSlots<{ default(props: { end: () => void }): unknown }>()
 const emit = defineEmits<{ restored: [] }>()

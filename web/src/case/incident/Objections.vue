@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import { formatDateTime } from '../../time/format'
 import { t } from './words'
 
-/** What the households said whose own orders have given way to that of a resumed incident. */
+/** Shows the objections of households whose own orders were replaced by that of a resumed incident. */
 const props = defineProps<{ id: string }>()
 const { data } = useQuery(() => url('/incidents/{incident_id}', { incident_id: props.id }))
 const homes = computed(() => data.value?.follow_ups.filter(each => each.state === 'merged') ?? [])

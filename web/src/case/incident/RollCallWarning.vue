@@ -4,7 +4,7 @@ import { useQuery } from '../../api/query'
 import { url } from '../../api/routes'
 import { t } from './words'
 
-/** Who still needs somebody when an incident is about to end, or with `endsRollCall` its roll call. */
+/** Warns of people who still need help or a visit, before an incident (or with `endsRollCall` its roll call) ends. */
 const props = defineProps<{ id: string; endsRollCall?: boolean }>()
 const path = { incident_id: props.id }
 const rollCall = useQuery(() => url('/incidents/{incident_id}/roll-call', path))

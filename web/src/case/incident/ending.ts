@@ -52,10 +52,12 @@ export function useEnding(incident: () => PublicIncident, startsRestored: () => 
     if (!left.value.length) return t.allRestoredText
     return ticked.value.length ? t.partlyRestoredText : t.notRestoredText
   })
-  // The result says that it is over, and must not become the news of a building where it is not.
+  // The result's text says that the outage is over, so clear it while some buildings are still affected.
   watch(
     () => !!left.value.length,
-    isUnfinished => isUnfinished && values.text === result.value && (values.text = ''),
+    isUnfinished => {
+      if (isUnfinished && values.text === result.value) values.text = ''
+    },
   )
 
   function tick(codes: string[], isOn: boolean): void {

@@ -47,7 +47,7 @@ const asksReason = computed(() => values.choice === 'not_fixed' || (values.choic
 const formId = `outcome-form-${props.caseId}`
 const formComponent = ref<{ $el: HTMLElement }>()
 
-/** Once it is made, the choice moves from a phone's bar into the form, and takes the focus along. */
+/** Focus the choice after it has moved from the phone's bar into the form. */
 async function followChoice() {
   await nextTick()
   formComponent.value?.$el.querySelector<HTMLElement>('[name=fixed]:checked')?.focus({ preventScroll: true })

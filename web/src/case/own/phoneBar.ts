@@ -1,4 +1,4 @@
 import type { InjectionKey, Ref } from 'vue'
 
-/** The element at the bottom of a resident's page of a case that holds what is asked of her. */
+/** The bottom bar of a resident's case page, which holds the controls for their next step. */
 export const PHONE_BAR: InjectionKey<Ref<HTMLElement | undefined>> = Symbol()

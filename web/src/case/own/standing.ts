@@ -24,7 +24,8 @@ function describeRequest(subject: CaseSummary): string {
   if (subject.asks_if_fixed) return t.confirm
   if (!subject.mine) return ''
   if (subject.state === 'awaiting_reporter') return t.addPapers
-  return subject.state === 'checked' ? (hasOwnWords(subject) ? t.rate : t.confirm) : ''
+  if (subject.state !== 'checked') return ''
+  return hasOwnWords(subject) ? t.rate : t.confirm
 }
 
 /** Return who works on an open case, or '' if nobody has a time limit for it. */
@@ -53,7 +54,7 @@ export function describeStanding(subject: CaseSummary, lead: string): Standing {
   if (hasOwnWords(subject) && ['answered', 'checked'].includes(state)) return { text: t.hasResult, when: since }
   const work = describeWork(subject, lead)
   if (work && isPast(due)) return { text: work, when: words.late, tone: 'late', isNext: true }
-  // Help in a danger comes at once, and an application's page has the date that is promised for it.
+  // Some deadlines are not shown: help in a danger comes at once, and an application shows its promised date instead.
   const isLimitOfStaff = (subject.danger && state === 'reported') || procedureOf(subject) === 'application'
   if (work) return { text: work, when: due && !isLimitOfStaff ? formatDue(due) : '', isNext: true }
   const isDone = step > 4

@@ -19,7 +19,7 @@ import { t, type Part } from './words'
 const props = defineProps<{
   view: ProceedingView
   part: Part
-  /** No agreement can be recorded before the parties are. */
+  /** True until the parties are recorded. An agreement cannot be recorded before that. */
   lacksParties?: boolean
 }>()
 const emit = defineEmits<{ done: []; cancel: [] }>()

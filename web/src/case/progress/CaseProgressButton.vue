@@ -10,7 +10,7 @@ import ProgressButton from '../../ui/progress/ProgressButton.vue'
 import { useCase } from '../view/state'
 import { t } from './words'
 
-/** Offers staff a case's progress for a group, if the case is about a public place. An incident has its own line. */
+/** Lets staff copy a case's progress for a residents' chat group, if it is about a public place and is no incident. */
 const props = defineProps<{ view: CaseView }>()
 const { names } = useCase()
 
@@ -21,13 +21,16 @@ const isOffered = computed(() => {
   return isStaff() && isPublic && view.state in t.states && !view.incident_id
 })
 const publicList = useQuery(() => '/public-categories').data
-/** The address is free text, and may name a flat. A building may be one home, so only the public list's cases name it. */
+/**
+ * The subject of the public line. It omits the address, which may name a flat. It names the building only for a case on
+ * the public list, because a building may be a single home.
+ */
 const subject = computed(() => {
   const { building, grid, category, updated_at: at } = props.view
   const isListed = publicList.value?.categories?.includes(category!)
   return `${names.place((isListed && building?.code) || grid, at)} ${names.category(category!, at)}`
 })
-/** While the case waits for the centre, its department and its limit are no longer those of the work. */
+/** The lead department, unless the case is waiting for the centre. */
 const lead = computed(() => {
   const { lead: code, state, waits_for: waitsFor, updated_at: at } = props.view
   return code && !(state === 'classified' && waitsFor) ? names.department(code, at) : ''

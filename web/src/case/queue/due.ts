@@ -9,7 +9,7 @@ export interface Due {
   isLate: boolean
 }
 
-/** Below this many days or hours, dropping the next unit would hide much of the time. */
+/** Below this many days or hours, the next smaller unit is shown too. */
 const FEW_UNITS = 3
 
 /** Format the time that is left: `7小时`, but `1小时57分钟`. */

@@ -64,11 +64,12 @@ const directions = computed(
 const mapUrl = computed(() => props.case.point && mapLink(props.case.point))
 const hasLocated = ref(false)
 const asksReason = computed(() => needsReason.value && hasLocated.value)
-const positionText = computed(() =>
-  asksReason.value && !position.value ? t.noPosition : directions.value || (isLocating.value ? t.locating : ''),
-)
+const positionText = computed(() => {
+  if (asksReason.value && !position.value) return t.noPosition
+  return directions.value || (isLocating.value ? t.locating : '')
+})
 void locate().then(() => (hasLocated.value = true))
-// The page may have been opened on the way there.
+// Locate again when a photo is added, because the page may have been opened on the way to the site.
 watch(() => files.evidence.length, locate)
 
 async function submit() {

@@ -23,7 +23,7 @@ const props = defineProps<{
   title: string
   isPart: boolean
   isIncident?: boolean
-  /** Not an event, since queueing the completion unmounts this form. */
+  /** A callback and not an event, because this form is already unmounted once the completion is queued. */
   onQueued?: () => void
 }>()
 

@@ -53,7 +53,7 @@ const mode = computed(() => {
   if (allows(props.case, 'record_satisfied')) return 'rate'
   return allows(props.case, 'reopen') ? 'reopen' : null
 })
-// The error stands at the end of the form, and its button may be in the bar.
+// Scroll to the error: it is at the end of the form, while the button may be in the bar.
 watch(
   () => form.error,
   error => error && void scrollToSubmit(),
@@ -78,7 +78,7 @@ const formComponent = ref<{ $el: HTMLElement }>()
 /** Reveal the rest of the form, which may lie below the screen after a choice or a recording. */
 const scrollToSubmit = () => nextTick(() => formComponent.value?.$el.scrollIntoView({ block: 'end' }))
 
-/** Once it is made, the choice moves from the bar into the form, and takes the focus along. */
+/** Focus the choice after it has moved from the bar into the form. */
 async function followChoice() {
   await scrollToSubmit()
   formComponent.value?.$el.querySelector<HTMLElement>('[name=solved]:checked')?.focus({ preventScroll: true })

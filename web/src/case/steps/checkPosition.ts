@@ -12,12 +12,15 @@ const PATIENCE_MS = 3000
 interface CheckPosition {
   position: ComputedRef<Point | null>
   isLocating: Ref<boolean>
-  /** The check is not made at the marked place, or nobody can tell. */
+  /** Whether the worker must give a reason: they are far from the marked place, or their position is unknown. */
   needsReason: ComputedRef<boolean>
   locate: () => Promise<void>
 }
 
-/** Follow where a check is made. One that is being corrected keeps `madeAt`, unless only the present place is near. */
+/**
+ * Track the position of a check. A correction keeps its earlier position `madeAt`, unless only the current one is near
+ * the case.
+ */
 export function useCheckPosition(view: () => CaseView, madeAt: () => Point | null): CheckPosition {
   const latest = ref<Point | null>(null)
   const isLocating = ref(false)

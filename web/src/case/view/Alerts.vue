@@ -35,7 +35,7 @@ const mayBeDanger = computed(() => !!view.value && isPossibleDanger(view.value))
 const showsDangerQuestion = computed(
   () => mayBeDanger.value && (view.value!.mine || (allows(view.value!, 'add_text') && !hasRole('dispatcher'))),
 )
-// A question about a danger stands at the top, and has the one filled button.
+// The danger question is at the top of the page, and gets the primary button.
 useIsMain(() =>
   hasDangerBanner.value || (showsDangerQuestion.value && !view.value!.danger_denied) ? RANK.danger : RANK.none,
 )

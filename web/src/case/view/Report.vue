@@ -24,7 +24,7 @@ const { view, text, placeWords, files, timelineLines, wording, isLead, isPhone, 
 const body = computed(() =>
   view.value?.title && !isPhone ? text.value.slice(text.value.indexOf('\n') + 1) : text.value,
 )
-/** Staff read the city's reason for a return in its own notice. */
+/** The additions to show. Staff see the city's reason for a return in a separate notice instead. */
 const additions = computed(() => {
   const noticed = view.value && !hasRole('resident') ? listOpenReturns(view.value) : []
   return extractAdditions(timelineLines.value).filter(({ text }) => !noticed.some(each => each.text === text))

@@ -129,7 +129,7 @@ function createState(props: CaseProps, isPhone: boolean, reword: Reword) {
     isDanger,
     isResponder: computed(() => isDanger.value && hasRole('grid_worker') && !props.view?.mine),
     hasDangerBanner,
-    /** A pane's bar takes the answer of a merged report's caller. */
+    /** Whether a pane's bar already asks for the answer of a merged report's caller. */
     isOutcomeAskedInBar: computed(() => !!props.without?.includes('answer_outcome')),
     canSupervise,
     /** The order that urging and supervision apply to: the user's own, or the latest. */
@@ -142,7 +142,7 @@ function createState(props: CaseProps, isPhone: boolean, reword: Reword) {
     withoutReplacedSteps,
     toast,
     showToast,
-    /** Once the next step is begun, the last one's confirmation would seem to be about it. */
+    /** Hides the last step's confirmation, which would otherwise seem to be about the next step. */
     hideToast,
     confirmStep,
     onStepDone: () => confirmStep(),

@@ -12,7 +12,7 @@ import { HEARING, summaryDraft, type Hearing } from './hearing'
 import { useSeen } from './seen'
 import { t } from './words'
 
-/** Shows what a machine has heard in a report's recordings, and asks staff for the words, until there are some. */
+/** Shows the automatic transcript of a report's recordings, and asks staff for a summary until there is one. */
 const props = defineProps<{ view: CaseView }>()
 const emit = defineEmits<{ done: [] }>()
 const reportStep = useStepTaken()
@@ -30,7 +30,7 @@ const needsSummary = computed(
     (!!machineText.value || !!props.view.unheard || !props.view.additions?.some(({ role }) => role !== 'reporter')),
 )
 const sounds = computed(() => props.view.evidence.filter(({ kind }) => kind === 'sound'))
-/** Accepting the transcripts would also mark a recording as heard that has none. */
+/** Whether a recording has no transcript. Accepting the others would wrongly mark it as heard. */
 const isIncomplete = computed(() => sounds.value.length > transcripts.value.length)
 
 /** The field follows the transcript until it is edited, and never changes under the cursor. */
@@ -48,7 +48,9 @@ const rows = computed(() =>
   ),
 )
 
-/** On a low screen, the player would push the words out of sight. A later transcript moves nothing. */
+/**
+ * Whether the text comes before the player, which could push it off a short screen. Fixed at first, to avoid a jump.
+ */
 const standsFirst = needsSummary.value && !!machineText.value
 const element = ref<HTMLElement>()
 const isLoaded = ref(false)
@@ -78,7 +80,7 @@ const hint = computed(() => {
   return heard.value ? t.goesWithCategory : t.checkTranscript
 })
 
-/** The keys that classify are typed while the field has the focus, so Enter and Escape leave it. */
+/** Leave the field on Enter or Escape, because the triage shortcuts do not work while it has the focus. */
 function leaveField(event: KeyboardEvent) {
   if (!openHearing || !machineText.value || event.isComposing) return
   event.preventDefault()

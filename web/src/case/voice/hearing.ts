@@ -15,5 +15,5 @@ export const HEARING: InjectionKey<ShallowRef<Hearing | undefined> | null> = Sym
 
 export const summaryDraft = (caseId: string): string => `heard ${caseId}`
 
-/** The draft outlasts the key, so that an undone or refused decision loses no correction. */
+/** Delete the summary's draft. It is kept until the decision is accepted, so that an undo loses no correction. */
 export const deleteSummaryDraft = (caseId: string): Promise<void> => saveDraft(draftName(summaryDraft(caseId)))

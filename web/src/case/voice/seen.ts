@@ -1,7 +1,7 @@
 import { computed, onScopeDispose, ref, watch } from 'vue'
 
 const CHECK_MS = 200
-/** A key that comes sooner was not a response to the text. */
+/** The text counts as seen after this many checks. An earlier key press cannot be a response to it. */
 const CHECKS_UNTIL_SEEN = 4
 
 /** Return whether an element's middle shows: it is not scrolled away, or behind a bar or a dialog. */
@@ -30,7 +30,7 @@ export function useSeen(text: () => string, element: () => Element | undefined) 
   }, CHECK_MS)
   onScopeDispose(() => clearInterval(timer))
 
-  /** It then counts as shown, even if it is too tall for a small window. */
+  /** Scroll to the text. It then counts as shown, even if it is too tall for the window. */
   function bringIntoView(): void {
     element()?.scrollIntoView({ block: 'center' })
     wasBroughtIntoView = true

@@ -3,7 +3,7 @@ import type { DepartedPerson } from '../../api/types'
 import DepartureTag from './DepartureTag.vue'
 import { t } from './words'
 
-/** Lists whom a vote or an election names although they have died or left, and what to do about each. */
+/** Lists the people in a vote or an election who have died or left, and what to do about each. */
 defineProps<{ persons: DepartedPerson[] | undefined }>()
 </script>
 

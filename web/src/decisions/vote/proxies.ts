@@ -1,7 +1,7 @@
 import type { VoteView } from '../../api/types'
 
-/** Ends the code of an owners' rule in the version that allows proxies. */
+/** The suffix of the code of an owners' rule that allows proxies. */
 export const WITH_PROXIES = '.proxies'
 
-/** Return whether a vote is one of the owners whose convener allows proxies. */
+/** Return whether this is an owners' vote whose convener allows proxies. */
 export const hasOwnersProxies = ({ rule }: Pick<VoteView, 'rule'>): boolean => !!rule?.endsWith(WITH_PROXIES)

@@ -32,7 +32,7 @@ const mayFollowSuggestion = computed(() => {
   const isHistoryKnown = !order.designates || !!earlierReturns
   return may('redirect') && !!suggested.value && isHistoryKnown && !suggestsEarlierReturner(order, earlierReturns)
 })
-/** A plain request can become a plan too, since a department's software cannot ask for one. */
+/** Whether the request can be granted as a plan. A department's software cannot ask for a plan itself. */
 const mayBecomePlan = computed(() => {
   const { asked, urgency } = order
   return mayGrant.value && !asked?.planned && urgency !== 'U' && ['season', 'budget'].includes(asked?.reason ?? '')

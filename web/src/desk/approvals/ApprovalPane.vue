@@ -28,7 +28,7 @@ const earlierReturns = computed(() =>
 )
 const hasSteps = computed(() => !!order.value && STEPS.some(step => allows(order.value!, step)))
 
-/** A practice order has no case, and a real one is decided even while its case cannot be read. */
+/** True for a practice order, or if the case cannot be loaded. The order can still be decided. */
 const lacksCase = ref(false)
 const casePane = ref<InstanceType<typeof CasePane>>()
 watch(
@@ -39,7 +39,8 @@ watch(
 /** A recalled order stays open, to be redirected next. */
 function onDecided(step: string) {
   if (step === 'recall') return refreshAll()
-  emit('done', step === 'redirect' ? t.redirected : step.startsWith('deny') ? t.denied : t.granted)
+  if (step === 'redirect') return emit('done', t.redirected)
+  emit('done', step.startsWith('deny') ? t.denied : t.granted)
 }
 </script>
 

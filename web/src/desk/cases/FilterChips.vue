@@ -39,7 +39,9 @@ const chips = computed(() => {
 /** The sentence that explains how the listed cases are counted, if there is one. */
 const formula = computed(() => {
   const { figure, due, open, department, step, work } = filters.value
-  const name = figure ?? due ?? (work === 'reported' ? 'received' : work) ?? (open || department ? 'open' : '')
+  const workName = work === 'reported' ? 'received' : work
+  const listsOpenCases = open || department
+  const name = figure ?? due ?? workName ?? (listsOpenCases ? 'open' : '')
   const text: unknown = Reflect.get(figureWords.definitions, name)
   return typeof text === 'string' ? t.defined(Reflect.get(figureWords.names, name), text) : step && t.atStep
 })

@@ -2,7 +2,7 @@
 export interface TableFilters {
   /** Words of the text, the number or the address. */
   q?: string
-  /** The words may name somebody, so they find no private matter. */
+  /** Leave out private matters, because the search words may be somebody's name. */
   without_private?: boolean
   state?: string
   /** One of the six steps. */

@@ -12,7 +12,7 @@ import { reloadOnChange } from './following'
 import { readGrowth, TREND_PAUSE_MS } from './growth'
 import type { Ranges } from './periods'
 
-/** Gathers the concerns that the reader of a desk may open. */
+/** Collects the rows of 需要关注 for a desk, limited to those that the user may open. */
 const props = defineProps<{ overview: Overview; ranges: Ranges; revision: string }>()
 const MAX_PROBLEMS = 2
 

@@ -2,7 +2,7 @@ import { onScopeDispose, watch } from 'vue'
 import { sleep } from '../../lib/async'
 
 const MIN_PAUSE_MS = 2000
-/** Keeps a screen from occupying more than a tenth of a server's worker. */
+/** Pause for this many times the duration of a load, so that a screen uses at most a tenth of a server's worker. */
 const PAUSE_PER_LOAD = 10
 
 /** Reload at once when `revision` changes. Changes during the load or the pause after it cause one more. */

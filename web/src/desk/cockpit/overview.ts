@@ -12,7 +12,7 @@ import { LAST_ACTIVE_STEP } from './piles'
 /** Fall back to polling if no update was pushed for this long. */
 const STALE_AFTER_MS = 90_000
 
-/** The page that replaces a cockpit may subscribe before that one is unmounted. */
+/** The current subscriber. It is tracked because a new page may subscribe before the old one is unmounted. */
 let subscriber: ((overview: Overview) => void) | undefined
 
 /** Subscribe to the district's live figures. Return a function that unsubscribes. */
@@ -41,7 +41,7 @@ export function readOverview() {
   })
 
   const overview = overviewQuery.data
-  /** Changes when a case has moved or become overdue, and with it perhaps the figures of other routes. */
+  /** Changes whenever a case moves or becomes overdue. Other figures watch it to know when to reload. */
   const revision = computed(() => JSON.stringify({ ...overview.value, at: null }))
   return { query: overviewQuery, overview, revision }
 }

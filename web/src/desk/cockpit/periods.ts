@@ -5,7 +5,7 @@ import { comparisonRanges, periodContaining, type DateRange, type Period } from 
 import { formatMonthDay } from './overview'
 import { t } from './words'
 
-/** The calendar's periods are those of the reports, and half a year is that of the public site. */
+/** The periods on offer. The calendar ones match the reports, and half a year matches the public site. */
 export const PERIODS = ['days7', 'days30', 'halfYear', 'week', 'month', 'quarter'] as const
 export type PeriodName = (typeof PERIODS)[number]
 const DAYS = { days7: 7, days30: 30, halfYear: 183 }

@@ -77,7 +77,7 @@ function describeClosed(days: DateRange, [now, before]: (Workload | null)[]): Re
   }
 }
 
-/** Load the results of a period and of the one before, from where the reports and the public site take them. */
+/** Load the results of a period and of the previous one, from the same routes as the reports and the public site. */
 export function readResults(ranges: () => Ranges, revision: () => unknown) {
   const scope = ownArea()?.scope ?? 'district'
   const figures = useQuery(() => url('/figures', { scope, ...ranges().shown }), { skipRefreshAll: true })
@@ -91,7 +91,7 @@ export function readResults(ranges: () => Ranges, revision: () => unknown) {
   const results = computed(() => {
     const { shown, before } = ranges()
     const describe = (rate: Rate) =>
-      describeRate(rate, shown, [ifOf(shown, figures.data.value), ifOf(before, earlierFigures.data.value)])
+      describeRate(rate, shown, [onlyIfFor(shown, figures.data.value), onlyIfFor(before, earlierFigures.data.value)])
     if (!workloads.length) return [...MAIN_RATES.map(describe), describe('resolution')]
     return [
       describeClosed(
@@ -104,6 +104,6 @@ export function readResults(ranges: () => Ranges, revision: () => unknown) {
   return { results, failed: computed(() => following.find(({ error }) => error.value)) }
 }
 
-/** Drop the answer for another period, which a query holds until the next one arrives. */
-const ifOf = <Value extends DateRange>(days: DateRange, loaded: Value | null): Value | null =>
+/** Return a response only if it is for these days. A query keeps its old response until the next one arrives. */
+const onlyIfFor = <Value extends DateRange>(days: DateRange, loaded: Value | null): Value | null =>
   loaded?.since === days.since && loaded.until === days.until ? loaded : null

@@ -5,7 +5,9 @@ import SelectField from '../../forms/SelectField.vue'
 import { t as ofCategories } from '../reference/categories/words'
 import { t } from './words'
 
-/** Asks which unit of a list each department is that no row matches. A unit is given by its first row. */
+/**
+ * For each department that no row matches, asks which unit of the list it is. A unit is identified by its first row.
+ */
 const { departments, units } = defineProps<{ departments: UnlistedDepartment[]; units: UnitRow[]; busy: boolean }>()
 const emit = defineEmits<{ choose: [same: Record<string, number | null>] }>()
 

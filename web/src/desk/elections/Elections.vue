@@ -41,8 +41,8 @@ void readNames()
 /** Return what waits for the district in an election; empty if nothing does. */
 function describeTask({ election, unanswered }: OverseenElection): string {
   const dueAt = unanswered[0]?.due_at
-  if (unanswered.length)
-    return t.toAnswer(unanswered.length) + (dueAt ? (isPast(dueAt) ? t.wasDue : t.due)(formatDate(dueAt)) : '')
+  const deadline = dueAt ? (isPast(dueAt) ? t.wasDue : t.due)(formatDate(dueAt)) : ''
+  if (unanswered.length) return t.toAnswer(unanswered.length) + deadline
   if (hasEnded(election)) return ''
   if (election.warnings.includes('few_presiding')) return t.fewPresiding
   return election.stage === 'decided' ? t.awaitsOffice : ''

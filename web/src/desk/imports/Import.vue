@@ -85,12 +85,12 @@ async function check(next: ImportSource) {
   await start({ source: next, ...options })
 }
 
-/** A preview follows the options and the register. After an import, options are meant for the next sheet or file. */
+/** Check the file again after the options or the register have changed, unless it has already been imported. */
 function refreshPreview() {
   if (source.value && job.value?.dry_run !== false) void importing.run(() => check(source.value!))
 }
 
-/** Read columns as other fields. A column has one field, so its earlier choice goes. */
+/** Assign columns to other fields. A column has only one field, so its earlier assignment is removed. */
 function remap(columns: Record<string, string>) {
   const headings = Object.values(columns)
   const kept = Object.entries(source.value!.columns).filter(([, heading]) => !headings.includes(heading))

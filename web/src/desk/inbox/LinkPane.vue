@@ -14,7 +14,7 @@ import { dueOf, factsOf, formatDue, titleOf } from './rows'
 import { useInbox } from './state'
 import { t } from './words'
 
-/** The pane of a matter that is done on another page: it says what waits, and leads there. */
+/** The pane of a to-do that is handled on another page. It describes the to-do and links to that page. */
 const props = defineProps<{ todo: Todo }>()
 const { list } = useInbox()
 

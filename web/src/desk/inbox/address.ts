@@ -14,7 +14,7 @@ export interface Place {
   filters?: string
 }
 
-/** What the list keeps in its own entries of the browser's history. A link from elsewhere has none. */
+/** The state that the list stores in the browser's history. It is missing after a link from another page. */
 interface Remembered {
   todoLimit?: number
 }
@@ -31,7 +31,8 @@ export const rememberedLimit = (): number | undefined => (history.state as Remem
 
 export function writePlace({ chip, kind, id }: Place, todoLimit: number, how: 'pushState' | 'replaceState'): void {
   const name = chip === 'all' ? chip : (kind ?? chip)
-  const hash = id ? `#${name}/${id}` : name === 'all' ? '' : `#${name}`
+  const listHash = name === 'all' ? '' : `#${name}`
+  const hash = id ? `#${name}/${id}` : listHash
   history[how]({ ...(history.state as object | null), todoLimit }, '', location.pathname + hash)
 }
 

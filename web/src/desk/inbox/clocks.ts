@@ -3,7 +3,7 @@ import { t } from './words'
 
 type Clock = keyof typeof t.clocks
 
-/** The time that a row shows. It has a `clock` if it is not the limit by which the figures count a case as overdue. */
+/** The due time that a row shows. `clock` is set if this is not the deadline that the overdue figures use. */
 export interface Due {
   at: string
   isLate: boolean

@@ -20,7 +20,7 @@ function publish(total: Total | null | undefined): void {
   if (total) latest.value = { accountId: callerId(), total }
 }
 
-/** Make the list's own total the sidebar's while the list is shown. */
+/** While the list is shown, use its total as the sidebar's count. */
 export function provideTodoCount(total: () => Total | undefined): void {
   shownLists += 1
   onScopeDispose(() => (shownLists -= 1))

@@ -49,11 +49,16 @@ export interface Kind {
   chip: Chip
   /** The matter's own page, by the id of its case or else of its subject. */
   page: (id: string) => string
-  /** Opens beside the list, with the prop `todo` and the event `done(message?, link?)`. Or a button leads to `page`. */
+  /**
+   * The pane beside the list. It takes the prop `todo` and emits `done(message?, link?)`. Without it, a button links to
+   * `page`.
+   */
   pane?: Loader
-  /** Stands above the list while the kind's chip is chosen, with the prop `todos`: the chip's rows. */
+  /** Tools above the list, shown while this kind's chip is selected. The prop `todos` has the chip's rows. */
   tools?: Loader
-  /** Lets rows be ticked. It stands below the list, with the prop `todos` and the event `done(message?)`. */
+  /**
+   * The bulk action below the list, which makes rows tickable. It takes the prop `todos` and emits `done(message?)`.
+   */
   bulk?: Loader
   /** Narrows the rows that `bulk` accepts. */
   canTick?: (todo: Todo) => boolean

@@ -17,9 +17,9 @@ const MAX_AGE_MS = MINUTE_MS
 /** Supplies the rows of one kind in place of the server's list, because its pane needs more than a to-do holds. */
 export interface RowSource {
   kind: TodoKind
-  /** Return the server's rows with the source's own in place of those that it knows better. */
+  /** Return the server's rows, with those of this kind replaced by the source's own. */
   merge: (listed: readonly Todo[]) => Todo[]
-  /** Return how many of the `waiting` matters that the server counts are not among its rows; `listed` are in its page. */
+  /** Return how many to-dos are not loaded, given the server's total `waiting` and the number `listed` in its page. */
   countUnlisted: (waiting: number, listed: number) => number
   names: () => TodoPage['names']
   isLoading: () => boolean
@@ -48,7 +48,7 @@ export function useList(chip: Ref<ChosenChip>, limit: Ref<number>, source?: RowS
   })
   const page = query.data
   const now = useNow(TICK_MS)
-  // Only changes of cases are pushed. A deadline that passes and a service that returns are not.
+  // Poll too, because the server sends no event when a deadline passes or a service comes back.
   watch(now, () => {
     const isIncomplete = !!query.error.value || !!page.value?.missing.length
     if (!document.hidden && (isIncomplete || Date.now() - query.at.value > MAX_AGE_MS)) void query.refresh()
@@ -100,7 +100,7 @@ export function useList(chip: Ref<ChosenChip>, limit: Ref<number>, source?: RowS
     totalOf,
     more,
     hasMore: computed(() => !!page.value?.next_cursor || (showsSource() && source!.hasMore())),
-    /** Whether the rows answer the chosen chip, or no answer is to be expected. */
+    /** Whether the rows for the selected chip have loaded, or have failed to. */
     isSettled: computed(() => (page.value?.asked === address.value || !!query.error.value) && !source?.isLoading()),
     names: computed(() => ({ ...page.value?.names, ...source?.names() })),
     missing: computed(() => [...new Set(page.value?.missing.map(service => t.parts[service] ?? t.otherPart))]),

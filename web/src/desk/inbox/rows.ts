@@ -32,7 +32,7 @@ export function groupOf(todo: Todo, now: number): Group {
   return todo.due_at && daysBetween(now, dueDay(todo.due_at)) === 0 ? 'today' : 'later'
 }
 
-/** A to-do leaves out `certain` if it is false, whereas a case that lacks it is certain. */
+/** Make `certain` explicit. Where it is missing, it means false in a to-do but true in a case. */
 export const dangerFacts = (todo: Todo) => ({ ...todo, certain: !!todo.certain })
 
 /** Compare in the order of the groups, then by due time, then the oldest first. */
@@ -90,7 +90,7 @@ export function factsOf(todo: Todo, names: Names): string[] {
 
 const isEndOfDay = (at: string): boolean => dueDay(at) !== toLocalDay(at)
 
-/** Format a due time in full, or only its day if it has the whole of it. */
+/** Format a due time, or only its date if it is due at the end of the day. */
 export const formatDue = (at: string): string => (isEndOfDay(at) ? formatDate(dueDay(at)) : formatDateTime(at))
 
 interface DueText {

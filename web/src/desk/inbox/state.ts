@@ -45,7 +45,7 @@ function createState(source?: RowSource) {
     () => current.value,
     source?.kind,
   )
-  /** Rows that were done here, and are listed until the server's next answer. */
+  /** The rows that the user has finished. The list still has them until the server's next response. */
   const finishedKeys = new Set<string>()
   watch(list.query.data, () => finishedKeys.clear(), { flush: 'sync' })
 
@@ -55,7 +55,7 @@ function createState(source?: RowSource) {
     onCleanup(() => clearTimeout(timer))
   })
 
-  /** The user's latest step in the open pane. If the row leaves the list after it, the user has done it. */
+  /** The user's latest step in the open pane. If the row then leaves the list, it counts as finished by the user. */
   const ownStep = shallowRef<{ key: string | undefined; message: string | undefined; at: number }>()
   const noteStep = (message?: string) => (ownStep.value = { key: current.value?.key, message, at: Date.now() })
 

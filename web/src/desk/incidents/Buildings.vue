@@ -13,7 +13,7 @@ const columns = computed(() => ['reports', 'households', ...countsAfterEnd(props
 const TONES = { resumed: 'late', affected: 'wait', restored: 'good' } as const
 const ORDER = ['resumed', 'affected', undefined, 'restored']
 
-/** Until a building is restored or resumes, all are alike, and only those with reports are listed. */
+/** Whether the buildings differ in state. Until they do, only those with reports are listed. */
 const isDivided = computed(() => !!props.view.incident.restored?.length || !!props.view.incident.resumed_at)
 
 function stateOf(code: string): keyof typeof TONES | undefined {

@@ -17,7 +17,7 @@ defineProps<{ cases: readonly IncidentCase[] }>()
 const UNRESOLVED_STATES = ['reported', 'awaiting_reporter', 'classified', 'in_progress', 'suspended']
 const isLive = ({ certain, state, beside_rescue: isRepair }: IncidentCase): boolean =>
   certain !== undefined && !isRepair && UNRESOLVED_STATES.includes(state)
-/** A joined report has no order, so a department reads it here only. */
+/** Return whether a row links to its case. A department cannot open a joined report, which has no order. */
 const mayOpen = ({ state }: IncidentCase): boolean => state !== 'merged' || !hasRole('department')
 const formatAnswer = ({ fixed, score }: IncidentCase): string =>
   [fixed ? t.saidFixed : t.saidNotFixed, score && formatScore(score)].filter(Boolean).join(' · ')

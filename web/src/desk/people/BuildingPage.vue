@@ -34,7 +34,7 @@ const PremisesList = defineAsyncComponent(() => import('./PremisesList.vue'))
 /** These kinds concern the whole building, and each has a section of its own. */
 const SHARED_KINDS = ['notice', 'decision', 'check'] as const
 const RECENT_COUNT = 3
-/** The style below hides the others, so that the printed page has them all. */
+/** How many matters the screen shows. The others are hidden by CSS, so that they are still printed. */
 const FIRST_MATTERS = 6
 const showsAllMatters = ref(false)
 

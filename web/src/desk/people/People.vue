@@ -54,14 +54,16 @@ watch(
 )
 
 const goneNotice = ref('')
-/** Each deletion or move to another community discards the loaded list, which may have the person on it. */
+/** Counts deletions and moves to another community. Each discards the loaded list, which may still show the person. */
 const goneCount = ref(0)
 function onPersonGone(notice: string) {
   goneNotice.value = notice
   goneCount.value += 1
   choose('')
 }
-watch(chosen, key => key && (goneNotice.value = ''))
+watch(chosen, key => {
+  if (key) goneNotice.value = ''
+})
 </script>
 
 <template>

@@ -16,7 +16,7 @@ import { t } from './words'
 /** A resident's record. Personal values are masked until the user gives a reason, which is logged. */
 const props = defineProps<{
   person: PersonView
-  /** Given for a carer, who sees the name at once and the phone after a click. */
+  /** Set if the user looks after this person. They see the name at once, and the phone after a click. */
   fullName?: string | undefined
   home: string
 }>()

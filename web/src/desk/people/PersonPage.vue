@@ -48,7 +48,9 @@ const FORMS = {
 }
 const openForm = ref<keyof typeof FORMS>()
 const notice = ref('')
-watch(openForm, form => form && (notice.value = ''))
+watch(openForm, form => {
+  if (form) notice.value = ''
+})
 
 const subject = { person_id: props.person.person_id }
 const isCarer = props.details.is_carer

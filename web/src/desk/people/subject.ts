@@ -6,7 +6,7 @@ import { url } from '../../api/routes'
 import type { HomeDetails, PersonView } from '../../api/types'
 
 const PERSON_ID = /^[\da-f]{8}-[\da-f]{4}-/
-/** An owner who lives in another community has a record here, but no household that the reader may open. */
+/** The home shown for an owner who lives in another community, whose household the user may not open. */
 const NO_HOME: HomeDetails = { path: [], is_carer: false }
 
 interface Subject {

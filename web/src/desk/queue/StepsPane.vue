@@ -2,7 +2,7 @@
 import type { Todo } from '../../api/types'
 import CasePane from './CasePane.vue'
 
-/** A case whose own bar has all that its to-do needs. It stays open after a step, since more may follow. */
+/** The pane of a to-do that is done with the case's own buttons. It stays open after a step, since more may follow. */
 defineProps<{ todo: Todo }>()
 defineEmits<{ done: [] }>()
 </script>

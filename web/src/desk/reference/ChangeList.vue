@@ -14,7 +14,7 @@ defineProps<{ changes: ReferenceChange[]; showNames?: boolean }>()
 const isFlag = (field: string) =>
   ['small', 'photos', 'fictional', 'removed', 'browser_only', 'street_leads'].includes(field)
 
-/** A place that leaves a grid is a building. */
+/** Return whether a change moves a building to another grid. */
 const isMove = ({ kind }: ReferenceChange, { field, before }: ChangedField) =>
   kind === 'place' &&
   field === 'parent' &&

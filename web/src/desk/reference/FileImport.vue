@@ -44,7 +44,7 @@ const statusMessage = ref('')
 /** The latest outcome. It stays during a check and after a refusal, so that another choice can be made. */
 const sheet = shallowRef<ReferenceOutcome>()
 const choices = shallowRef(noChoices())
-/** By a department's code, the row of the unit that it is, or null if the list lacks it. */
+/** For each department's code, its row in the imported list, or null if the list lacks it. */
 const sameUnits = shallowRef<Record<string, number | null>>({})
 const polling = new AbortController()
 onUnmounted(() => polling.abort())

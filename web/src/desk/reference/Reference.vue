@@ -38,7 +38,7 @@ const BULLETIN = 'bulletin'
 const DEPARTMENTS = 'departments'
 const OFFERS = 'offers'
 const NEW = 'new'
-/** The chip of the settings that are a page each, not a list of items. */
+/** The chip for the settings that have their own pages. */
 const OTHERS = 'others'
 const OTHER_PAGES = {
   [DISTRICT]: () => districtWords.title,

@@ -4,7 +4,7 @@ import { standardCategories, standardGroups, type StandardCategory } from './cat
 
 type OwnCategory = Pick<CategoryView, 'code' | 'parent' | 'name_zh' | 'valid_to' | 'department' | 'traits'>
 
-/** A recommended category. It reroutes the district's category `own`, or else is added as `place` says. */
+/** A recommended category. It either reroutes the district's category `own`, or is added at the position `place`. */
 export type Offer = StandardCategory & { own?: OwnCategory; place?: { parent: string; code?: string } }
 
 /** Return the district's open group for a standard category: the one of that name, or the one with its neighbours. */

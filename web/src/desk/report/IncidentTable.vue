@@ -17,7 +17,7 @@ const incidents = useQuery(() => '/incidents', { canWait: true })
 const rollCalls = useQuery(() => '/incidents/roll-calls', { canWait: true })
 const { query: todos, steps } = useOverdueSteps()
 
-/** An empty column must not be taken to say that everybody is safe. */
+/** Whether some data is missing. The table says so, since an empty column would suggest that everybody is safe. */
 const isIncomplete = computed(
   () => [incidents, rollCalls, todos].some(each => each.error.value) || !!todos.data.value?.missing?.includes('intake'),
 )
@@ -26,7 +26,7 @@ function listUndone(id: string): string[] {
   const owed = steps.value.filter(each => each.subject_id === id && each.kind !== 'roll_call')
   const unreached = (rollCalls.data.value?.unreached ?? []).filter(each => each.incident_id === id)
   const neverReached = (rollCalls.data.value?.never_reached ?? []).filter(
-    // A roll call that was ended after the period was still undone in it.
+    // A roll call that ended after the period counts as unfinished in it.
     each => each.incident_id === id && toLocalDay(each.closed_at) >= props.period.since,
   )
   return [

@@ -142,7 +142,7 @@ watch(
       return flush()
     }
     isEnterPending.value = false
-    // Somebody who has not seen the results meant the best one, which an incomplete answer may lack.
+    // Enter was pressed before the results appeared. Do not open a row if the best result may be missing.
     const isUnexpected = hasWaited && (!total.value || results.value?.missing.length)
     if (active.value && !detail.value && !isUnexpected) choose(active.value)
   },

@@ -10,7 +10,7 @@ export const searchCommunity = ref('')
 
 export const RESULTS_ID = 'search-results'
 
-// A shallow ref as a source would also clear the search whenever the same account is read again.
+// Watch the id, because watching `account` would clear the search whenever the same account is reloaded.
 watch([() => account.value?.account_id, () => isLocked.value], () => {
   searchText.value = searchCommunity.value = ''
   isSearchOpen.value = false

@@ -31,7 +31,7 @@ import { t as deskWords } from './words'
 
 const openTicketsQuery = useQuery(() => '/city-tickets')
 const awaitingReply = computed(() => openTicketsQuery.data.value?.awaiting_reply ?? [])
-/** Each ticket stands once, in the first group that has it. */
+/** Each ticket is listed once, in the first group that it matches. */
 const groups = computed(() => {
   const { items = [], due_today: today = [] } = openTicketsQuery.data.value ?? {}
   const listed = new Set<string>()

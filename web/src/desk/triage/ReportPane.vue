@@ -50,7 +50,7 @@ const OWN_STEPS = ['classify', 'merge', 'refuse', 'ask_reporter', 'split', 'mark
 /** The details of similar cases load after this delay, so that skimming the list stays fast. */
 const CONTEXT_DELAY_MS = 400
 
-/** A transcript does not change a case's version, so only the list brings a new one. */
+/** The case, with the list's transcripts. A new transcript does not change the version, so only the list has it. */
 const view = computed(() => {
   const loaded = caseDetails.get(report.case_id)?.view
   return loaded && report.transcripts ? { ...loaded, transcripts: report.transcripts } : loaded
@@ -104,7 +104,9 @@ function classify(code: string) {
 const choices = useChoices(() => view.value, classify)
 watch(
   () => choices.dialog,
-  name => name === 'lead' || (leadless.value = ''),
+  name => {
+    if (name !== 'lead') leadless.value = ''
+  },
 )
 const handling = useHandling(() => choices.suggestions[0]?.category)
 </script>

@@ -22,7 +22,7 @@ export function useQueue(inbox: InboxState, { query, page, undecided, searchKey 
     return byId.value.get(inbox.current.key) ?? (previous?.case_id === inbox.current.key ? previous : undefined)
   })
 
-  /** Open a report. After the last one nothing opens, since a key meant for a report would hit another kind's pane. */
+  /** Open a report. After the last one, open nothing: a key meant for a report would act on another kind of to-do. */
   function open(id: string | undefined): void {
     if (!id) return inbox.pause()
     if (!inbox.list.rows.some(row => row.key === id)) inbox.chip = 'all'

@@ -115,7 +115,7 @@ function chooseFirst(rows: readonly Todo[]): Todo | undefined {
   return reports.find(row => refusals.has(row.key)) ?? urgent ?? free[0] ?? reports[0]
 }
 
-/** Make the reports the list's rows of their kind, so that each row has its suggestions before it is opened. */
+/** Supply the inbox's triage rows from these reports, so that each row has its suggestions before it is opened. */
 export function asRowSource({ query, page, undecided, searchKey, hasMore, more }: Reports): RowSource {
   /** If the reports cannot be read, the server's rows stand in for them. */
   const hasFailed = (): boolean => !page.value && !!query.error.value

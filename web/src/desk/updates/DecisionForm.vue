@@ -21,7 +21,7 @@ const form = useForm({
   initial: { ...toValues(update.details), household: update.details.household, reason: '' },
 })
 const { values } = form
-/** Answering the register's own question corrects nobody, and needs no reason. */
+/** Whether this answers a question from the register. That is not a correction, so it needs no reason. */
 const isAnswer = step === 'correct' && !!update.is_question
 
 function post() {

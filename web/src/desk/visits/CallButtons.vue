@@ -31,7 +31,7 @@ const contact = ref<Contact>()
 const revealing = useAction()
 const showNumber = () => revealing.run(async () => (contact.value ??= await props.reveal?.()))
 
-/** The second half of a double click would act on the next case. */
+/** Return false for the second click of a double click, which would act on the next case. */
 const isFirstClick = (event: MouseEvent) => event.detail <= 1
 
 /** A key records the outcome of a call, so it works only once the number has been shown. */

@@ -51,7 +51,7 @@ function recordNoAnswer() {
 const recordUnreachable = () =>
   form.submit(() => record(url('/cases/{case_id}/visits/unreachable', ids), {}, t.unreachable))
 
-/** No key works while a field has the focus, so a clicked choice gives it up. */
+/** Blur a clicked choice, because shortcuts do not work while a field has the focus. */
 const releaseFocus = (event: MouseEvent) => (event.screenX || event.screenY) && (event.target as HTMLElement).blur()
 
 async function onStepDone(name: string) {

@@ -34,7 +34,7 @@ export const emptyMatter = () => ({
 })
 export type Matter = ReturnType<typeof emptyMatter>
 
-/** Whom or what the window is opened for, from a page of the register. */
+/** The person, household or building with which a page of the register opens the service counter. */
 export interface Visitor {
   household?: string
   person?: string

@@ -1,4 +1,4 @@
-// Apart from the procedures' words, which the first page of a phone does not need.
+// Kept separate from the procedures' texts, so that a phone's first page does not load those.
 import type { Procedure } from '../../api/types'
 import { categories } from '../../session/session'
 

@@ -9,7 +9,9 @@ import Fold from '../../ui/Fold.vue'
 import { electionTitle } from '../words'
 import { t } from './words'
 
-/** The legal duties of an election that are met on paper. `form` is who votes, once the election is called. */
+/**
+ * A checklist of an election's legal duties that are done on paper. `form` says who votes, once the election is called.
+ */
 const props = defineProps<{ election: ElectionView; form: VoteView['roll_kind'] | undefined }>()
 
 const duties = computed(() => {

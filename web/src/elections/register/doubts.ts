@@ -1,4 +1,4 @@
-/** What the register says against the people of an election (居委会组织法, articles 8 and 15). */
+/** Finds reasons in the register why somebody may not serve (居委会组织法, articles 8 and 15). */
 import type { Contender, ElectionDesk, Housemates } from '../../api/types'
 
 /** Keep one of the two directions in which a pair of contenders is listed. */

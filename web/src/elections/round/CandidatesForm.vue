@@ -47,7 +47,7 @@ function describeConflict({ person_id, name }: NamedCandidate): string {
   return related ? t.isRelative(name, related.name) : ''
 }
 
-/** Name the member whom the server has refused for a relative that only the register knows. */
+/** Rethrow the server's refusal with the member's name, if it is about a relative found in the register. */
 function explainRefusal(error: unknown): never {
   const member = error instanceof Problem && props.election.seats.find(each => each.person_id === error.faults.member)
   throw member && !values.nominees.some(describeConflict) ? new Error(t.hasRelative(member.name)) : error

@@ -30,7 +30,7 @@ function onPaste(event: ClipboardEvent) {
   const target = event.target instanceof Element ? event.target : document.body
   if (event.defaultPrevented || !event.clipboardData || !isForThisForm(target)) return
   const { text, files, pictures } = readClipboard(event.clipboardData)
-  // A field of one line, such as a phone number, takes its words by itself.
+  // Leave a paste into a one-line field, such as a phone number, to the browser.
   const isForLine = !!text && target instanceof HTMLInputElement && !['checkbox', 'radio', 'file'].includes(target.type)
   if (isForLine) return files.length && emit('files', files)
   event.preventDefault()
@@ -42,7 +42,7 @@ function onPaste(event: ClipboardEvent) {
   if (files.length) emit('files', files)
 }
 
-/** A phone's keyboard types its clipboard, without a paste event. */
+/** Detect a paste from a phone's keyboard, which inserts the clipboard without a paste event. */
 function onBeforeInput(event: InputEvent) {
   const { target, data, inputType } = event
   const isTypedPaste = inputType === 'insertText' && event.cancelable && !!data?.trim().includes('\n')

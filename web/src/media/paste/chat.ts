@@ -7,9 +7,9 @@ export interface Chat {
   said: string
   /** What seem to be the names of those who wrote, were quoted or were addressed. */
   names: string[]
-  /** The number of pictures that the text only marks. */
+  /** The number of picture placeholders in the text. */
   pictures: number
-  /** Whether it marks a voice message, a video or a file. */
+  /** Whether the text has a placeholder for a voice message, a video or a file. */
   hasOtherFiles: boolean
 }
 

@@ -35,14 +35,14 @@ export function usePastedText() {
     text.value = field?.value ?? ''
   }
 
-  /** Unlike a paste or a key, a script is not cut off at the field's `maxlength`. */
+  /** Set the field's text. `maxlength` does not apply to text that a script sets. */
   function write(value: string): void {
     field!.value = value
     field!.dispatchEvent(new Event('input', { bubbles: true }))
     readField()
   }
 
-  /** Insert words at the cursor, and return the number of pictures that they mark. */
+  /** Insert text at the cursor, and return the number of picture placeholders in it. */
   function insert(target: HTMLTextAreaElement, pasted: string): number {
     const { text: inserted, pictures, ...chat } = readChat(pasted)
     if (target !== field) pastes.value = []

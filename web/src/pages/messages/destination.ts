@@ -5,7 +5,7 @@ import type { MessageView } from '../../api/types'
 import { hasRole } from '../../session/session'
 import { localKeys } from '../../storage/store'
 
-/** Return the page of the matter that a message is about, or '' if the message says all. */
+/** Return the page of the matter that a message is about, or '' if there is nothing more to show. */
 export async function findDestination(message: MessageView): Promise<string> {
   const { path, template, vote_id, case_id, number } = message
   if (path) return path

@@ -20,7 +20,8 @@ const props = defineProps<{ service: CatalogueItem; members: Housemate[] }>()
 
 void readNames()
 const prefill: { applicant?: string } = consumePrefill()
-// With several people, only the one of a refused application is chosen, or a daughter would apply in her own name.
+// With several members, preselect only the applicant of a refused application. A default would make people apply in
+// their own name by mistake.
 const chosen = props.members.find(({ person_id }) => props.members.length === 1 || person_id === prefill.applicant)
 const form = useForm({
   draft: `apply ${props.service.code}`,

@@ -5,7 +5,7 @@ import { url } from '../../api/routes'
 import SameApplication from '../../case/application/SameApplication.vue'
 import { findSame } from '../../case/application/status'
 
-/** Tells a resident that she, or the applicant, has already applied for this service, if she may know. */
+/** Warns that the applicant has already applied for this service, if the user may see that application. */
 const props = defineProps<{ applicant: string; service: string }>()
 
 const { data } = useQuery(() => url('/applications', { applicant: props.applicant, mine: true }))

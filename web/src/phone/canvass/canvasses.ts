@@ -12,7 +12,7 @@ import { t } from './words'
 
 export const isDone = ({ result }: CanvassTargetView): boolean => !!result && result !== 'not_home'
 
-/** Return why a home is on a roll call for its report. */
+/** Describe the report that has put a home on a roll call. */
 export const describeReport = ({ said_yes }: ReportedHome): string =>
   said_yes ? t.rollCall.saidYes : t.rollCall.reported
 

@@ -1,6 +1,6 @@
 import type { CanvassTargetView, RunningCanvasses } from '../../api/types'
 
-/** The words of a reported home are needed at its door, where there may be no network, and no longer. */
+/** Keep a home's report on the phone only until the visit. It is needed at the door, where there may be no network. */
 const keepUntilVisited = ({ report, result }: CanvassTargetView) =>
   report && result && result !== 'not_home' && { report: { ...report, text: null } }
 

@@ -27,7 +27,7 @@ import { shortenToHeading } from './heading'
 import StandingCard from './StandingCard.vue'
 import { t } from './words'
 
-/** A resident's page of a case that she has reported or follows. What is asked of her stands in the bottom bar. */
+/** A resident's page for a case that they have reported or follow. Their next step is in the bottom bar. */
 const props = defineProps<{ view: CaseView }>()
 /** The action whose form is open, or empty. */
 const step = defineModel<string>('step', { default: '' })
@@ -58,10 +58,11 @@ const heading = computed(() => {
   return shortenToHeading(titleOf({ ...view, excerpt: view.text, picture }))
 })
 const saysMore = computed(() => !!props.view.text && text.value.trim().replace(/。$/, '') !== heading.value)
-/** A procedure's panel says what follows, and only the reporter confirms. */
+/** The stages still to come. A procedure shows its own, and only the reporter sees the last one, the confirmation. */
 const stagesAhead = computed(() => {
   const first = STAGES[props.view.state]
-  return first === undefined || hasOwnWords(props.view) ? [] : t.stages.slice(first, props.view.mine ? undefined : -1)
+  if (first === undefined || hasOwnWords(props.view)) return []
+  return t.stages.slice(first, props.view.mine ? undefined : -1)
 })
 
 const offices = ref<{ $el: HTMLElement }>()

@@ -30,7 +30,7 @@ watch(view, () => view.value?.lead && void readNames())
 
 const bar = ref<HTMLElement>()
 provide(PHONE_BAR, bar)
-/** While a danger's place waits to be sent, the bar offers nothing that would leave it behind. */
+/** True while a danger's place is typed but unsent. The bar then hides the buttons that leave the page. */
 const hasPlaceToSend = ref(false)
 
 const hasArrived = computed(() => entry.value?.state === 'arrived' || !!view.value)
@@ -54,9 +54,9 @@ const status = computed(() => {
   if (hasArrived.value) return { icon: Check, tone: 'good', title: t.arrived, note: describeArrival() } as const
   if (entry.value?.state === 'refused')
     return { icon: TriangleAlert, tone: 'late', title: t.notSent, note: t.nobodyHasIt } as const
+  if (!entry.value) return { icon: Clock, tone: 'wait', title: words.loading, note: '' } as const
   const isHeldUp = ['unreachable', 'signed-out'].includes(connection.value)
-  const title = entry.value ? (isHeldUp ? t.waits : words.sending) : words.loading
-  return { icon: Clock, tone: 'wait', title, note: entry.value ? t.timesLater : '' } as const
+  return { icon: Clock, tone: 'wait', title: isHeldUp ? t.waits : words.sending, note: t.timesLater } as const
 })
 
 /** The buttons appear where the form's was, and the second tap of a double tap must not close the receipt. */

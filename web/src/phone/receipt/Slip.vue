@@ -10,7 +10,7 @@ import { anonymousPath, pathAhead } from './path'
 import Path from './Path.vue'
 import { t } from './words'
 
-/** What happens next to a report that has arrived, above what was sent. The phone's own copy shows until the case is read. */
+/** Shows a delivered report's next steps and its content. The phone's copy is shown until the case has loaded. */
 const { entry, view } = defineProps<{ entry: Entry | undefined; view: CaseView | null }>()
 
 const isAnonymous = computed(() => !!entry?.body.anonymous)

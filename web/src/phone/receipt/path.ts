@@ -17,8 +17,8 @@ function deadlineOf({ due_at: due, provisional }: CaseView): Pick<PathStep, 'whe
   return due ? { when: formatDue(due), note: provisional ? t.provisional : t.workingHours } : {}
 }
 
-/** Return the step of whoever decides who handles the case. */
-function sorting(view: CaseView): PathStep {
+/** Return the triage step, in which somebody decides who handles the case. */
+function describeTriage(view: CaseView): PathStep {
   const who = actor(view.waits_for ?? 'dispatcher')
   // Help in a danger comes at once, whatever the limit for the paperwork is.
   if (view.danger && !view.danger_denied) return { when: t.atOnce, text: t.sendsHelp(who) }
@@ -41,7 +41,7 @@ export function pathAhead(view: CaseView, department: string): PathStep[] {
   const handles = t.handling[procedureOf(view)]
   const isUnassigned = view.state === 'reported' || !!view.waits_for
   const steps = isUnassigned
-    ? [sorting(view), { text: handles(t.department), note: t.dueLater }]
+    ? [describeTriage(view), { text: handles(t.department), note: t.dueLater }]
     : [{ note: t.dueSoon, ...deadlineOf(view), text: handles(department || t.department) }]
   return [...steps, ...afterHandling(view)]
 }

@@ -8,7 +8,7 @@ import { loadEntry } from '../../storage/store'
 /** A department's deadline is set a moment after the report has gone to it. */
 const DEADLINE_RETRY_MS = 1500
 
-/** Follow a report from the outbox to its case. `id` is the key of its entry, or the case of one that had none. */
+/** Follow a report from the outbox to its case. `id` is the key of its outbox entry, or else the case's id. */
 export function useReceipt(id: string) {
   const entry = computed(() => entries.value.find(({ key }) => key === id))
   // After a reload, the list of entries is still empty.

@@ -9,7 +9,7 @@ import { nameOf } from '../../words/words'
 import { useReport } from './state'
 import { t } from './words'
 
-/** 其他情况: what few reports need. It unfolds by itself when one of its choices changes where the report goes. */
+/** 其他情况: rarely needed options. It unfolds by itself when one of them changes where the report goes. */
 defineProps<{ recorder: InstanceType<typeof Recorder> | undefined }>()
 
 const MoreOptions = defineAsyncComponent(() => import('./more/MoreOptions.vue'))
@@ -24,7 +24,13 @@ const needsAttention = computed(
     isCategoryClosed.value ||
     (isElder.value && isSecret.value),
 )
-watch(needsAttention, isNeeded => isNeeded && (isOpen.value = true), { immediate: true })
+watch(
+  needsAttention,
+  isNeeded => {
+    if (isNeeded) isOpen.value = true
+  },
+  { immediate: true },
+)
 
 const contents = computed(() => {
   if (isElder.value) return t.moreForElders

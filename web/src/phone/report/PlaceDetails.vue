@@ -12,7 +12,9 @@ import { account } from '../../session/session'
 import { isElder } from '../../ui/elder'
 import { useReport } from './state'
 
-/** The controls for a report's place. Folded away, it still fills in what the words and the phone tell. */
+/**
+ * The controls for a report's place. Even while folded, it fills in the place from the text and the phone's position.
+ */
 defineProps<{ isOpen: boolean }>()
 
 const { values, update, correctedKey, hasContent, mayFillHome, defaultsToHome } = useReport()

@@ -22,7 +22,9 @@ const action = computed(() => {
 })
 watch(
   () => report.form.fieldErrors.place,
-  error => error && (isOpen.value = true),
+  error => {
+    if (error) isOpen.value = true
+  },
 )
 </script>
 

@@ -10,7 +10,7 @@ import { id } from '../../router/router'
 import { account, hasRole } from '../../session/session'
 import { t } from './words'
 
-/** Phones hold drafts and outbox entries of released clients under these names. */
+/** Do not rename these fields: phones have stored drafts and outbox entries that use them. */
 export interface ReportValues extends HomeDraft {
   category: string | null
   incident: string | null
@@ -31,7 +31,7 @@ export interface ReportValues extends HomeDraft {
   confirmed: boolean
 }
 
-/** A further field here would make every entry of a released client look edited. Make it optional instead. */
+/** Add new fields as optional, and not here: stored entries would otherwise differ from it and look edited. */
 const INITIAL: ReportValues = {
   ...emptyPlace(),
   text: '',
@@ -92,7 +92,7 @@ function createReport() {
 
 export type Report = ReturnType<typeof createReport>
 
-/** Turn secrecy on when it is called for, and take back what would then give the reporter away. */
+/** Make the report confidential when needed, and clear the fields that would then identify the reporter. */
 function protectReporter({ values, update, textAsksForSecrecy, mayFillHome, isSecret }: Report): void {
   // The reporter can turn it off again.
   watch([textAsksForSecrecy, () => values.complaint], reasons => {

@@ -47,7 +47,7 @@ const later = computed(() => all.value.filter(each => !today.value.includes(each
 const laterCount = computed(() => later.value.filter(({ group }) => group === 'later').length)
 const { chosen: view } = useChoice()
 
-/** A list that could not be read makes the whole day incomplete, so its state is the page's. */
+/** The query whose state the page shows. If any list has failed, the whole day is incomplete. */
 const status = computed(() => [queries.checks, queries.dangers].find(each => each?.error.value) ?? queries.round!)
 const isKnown = computed(() => !!getList('round') && (!isWorker || !!getList('checks')))
 const title = computed(() => (isKnown.value || today.value.length ? t.heading(today.value.length) : t.groups.today))
@@ -64,7 +64,9 @@ const chips = computed(() =>
     .map(value => ({ value, name: t.chips[value], count: tasksUnder(value).length }))
     .filter(({ count }) => count),
 )
-watch(chips, () => tasksUnder(chip.value).length || (chip.value = 'all'))
+watch(chips, () => {
+  if (!tasksUnder(chip.value).length) chip.value = 'all'
+})
 const written = computed(() => getList('round')?.written)
 </script>
 

@@ -20,7 +20,7 @@ export function acknowledge(): void {
 }
 
 async function refresh(): Promise<void> {
-  // Guests may not ask, and pages that are loaded in advance bring this module to them too.
+  // Guests may not call this route, but preloading can run this module for them.
   if (account.value?.guest) return
   // The gateway marks the pages of a trial copy. It has lost nothing, and what is entered there is thrown away.
   if (document.getElementById('trial-copy')) return

@@ -5,7 +5,10 @@ import type { Certainty } from '../../ui/danger/certainty'
 import { useAlarm } from './alarm'
 import { t } from './words'
 
-/** A locked dispatcher's alarm. It knows only how many dangers wait, and their look; null if the server does not say. */
+/**
+ * The alarm on a dispatcher's locked screen. It shows only the number of waiting dangers (null if unknown) and their
+ * certainty.
+ */
 const { count, certainty } = defineProps<{ count: number | null; certainty: Certainty }>()
 const isMuted = useAlarm(() => !!count)
 useDangersInTitle(

@@ -15,7 +15,7 @@ const INPUT_EVENTS = ['keydown', 'input', 'pointerdown', 'pointermove', 'wheel']
 const CHECK_MS = 5000
 const REPORT_MS = 20_000
 
-/** Keep `isLocked` current. Return the number of dangers that wait behind the lock, null if unknown, and their look. */
+/** Keep `isLocked` current. Return the number of waiting dangers (null if unknown) and their highest certainty. */
 export function useIdleLock(): { dangers: Ref<number | null>; certainty: Ref<Certainty> } {
   const owner = callerId()
   const dangers = shallowRef<number | null>(0)

@@ -1,4 +1,4 @@
-// The order and the two looks of dangers to life. The server's order is in services/danger_order.py.
+// How dangers to life are sorted and styled. The server's order is in services/danger_order.py.
 
 /** As `data-certainty`, this selects the colours and the line of a danger in base.css. */
 export type Certainty = 'certain' | 'possible'
@@ -11,14 +11,14 @@ export interface DangerFacts {
   danger_denied?: boolean
 }
 
-/** Return the look of something that is known to be a danger. */
+/** Return the certainty of something that is known to be a danger. */
 export const certaintyOf = ({ certain }: DangerFacts): Certainty => (certain === false ? 'possible' : 'certain')
 
-/** Return the look of a case or an order, if it is a danger. */
+/** Return the certainty of a case or an order, if it is a danger. */
 export const certaintyIfDanger = (facts: DangerFacts): Certainty | undefined =>
   facts.danger ? certaintyOf(facts) : undefined
 
-/** Return the look of several dangers together: one certain danger makes them red. */
+/** Return `certain` if any of the dangers is certain. */
 export const highestCertainty = (dangers: readonly DangerFacts[]): Certainty =>
   dangers.some(each => certaintyOf(each) === 'certain') ? 'certain' : 'possible'
 

@@ -1,7 +1,7 @@
 import type { FinderItem } from './item'
 
 export interface Group {
-  /** Tells it from its namesakes in other groups. */
+  /** Unique, even among groups with the same name. */
   id: string
   name: string
 }

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Buttons of an `ActionBar` that answer one question, joined under it. */
+/** A group of buttons in an `ActionBar` that answer one question, which is its `label`. */
 defineProps<{ label: string }>()
 </script>
 

@@ -50,7 +50,7 @@ const isWarned = computed(
 const describe = (reply: ConfirmedReply) => t.confirmedBy(reply.by_name ?? '', formatDateTime(reply.at))
 
 watch(() => props.view.version, query.refresh)
-watchEffect(() => pane && (pane.isEdited.value = !!values.begunOn))
+if (pane) watchEffect(() => (pane.isEdited.value = !!values.begunOn))
 
 function edit() {
   text.value = draft.value!.text

@@ -17,7 +17,7 @@ export function useCounts(groups: () => GroupCount[]) {
   const counts = computed(() => new Map(groups().map(each => [each.group, each])))
   const maxOpen = computed(() => Math.max(DARKEST_SHADE, ...groups().map(({ open }) => open)))
   const getCounts = (group: string): GroupCount => counts.value.get(group) ?? { group, open: 0, late: 0, today: 0 }
-  // The root keeps one very busy place from making all others look alike.
+  // The square root keeps one very busy place from making all others look alike.
   const getShade = ({ open }: GroupCount): number => Math.ceil(DARKEST_SHADE * Math.sqrt(open / maxOpen.value))
   return { getCounts, getShade }
 }

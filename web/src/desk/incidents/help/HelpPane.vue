@@ -5,7 +5,7 @@ import CasePane from '../../queue/CasePane.vue'
 import HelpForm from './HelpForm.vue'
 import { t } from './words'
 
-/** A home that needs help: the dispatcher rings it, and records what she arranged or sends a rescuer. */
+/** A home that needs help. The dispatcher rings it, and then records what was arranged or sends a rescuer. */
 defineProps<{ todo: Todo }>()
 const emit = defineEmits<{ done: [message: string] }>()
 </script>

@@ -8,7 +8,7 @@ import ErrorMessage from '../../../ui/ErrorMessage.vue'
 import Banner from './Banner.vue'
 import { t } from './words'
 
-/** A planned outage whose order waits because a like incident is running in its area. */
+/** A planned outage whose order is held back, because a similar incident is running in its area. */
 const { outage } = defineProps<{ outage: HeldOutage }>()
 const emit = defineEmits<{ settled: [] }>()
 const joining = useAction()

@@ -27,7 +27,7 @@ const orders =
     ? useQuery(() => url('/cases/{case_id}/orders', { case_id: incident_id }), { skipRefreshAll: true })
     : null
 const order = computed(() => orders?.data.value?.items.find(each => ['offered', 'signed'].includes(each.state)))
-// The page polls, and the main case and its orders keep its pace.
+// Reload the main case and its orders whenever the page has polled.
 watch(
   () => props.incident,
   () => [main, orders].forEach(each => void each?.refresh()),

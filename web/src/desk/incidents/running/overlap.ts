@@ -28,7 +28,9 @@ export const liesIn = (code: string, places: readonly string[]): boolean =>
 
 const isAfter = (local: string, at: string): boolean => !!local && Date.parse(toTimestamp(local)) > Date.parse(at)
 
-/** Until the server has inferred the supply, the same lead is the sign of the same supply. */
+/**
+ * Return whether an incident is of the same kind as the entered one. If the supply is not known yet, compare the leads.
+ */
 function isLike(entered: Entered, { category, supply = 'none', lead }: PublicIncident): boolean {
   if (supply === 'none' || entered.supply === 'none') return entered.category === category
   return entered.supply ? entered.supply === supply : entered.category === category || entered.lead === lead

@@ -51,7 +51,7 @@ function onParentChosen() {
   if (!mayBeGroup.value && !item) fields.value.group = false
 }
 
-/** Empty what belongs to the earlier meaning, or bring it back. */
+/** Clear the fields if the category gets a new meaning, and restore them if it keeps the old one. */
 function onMeaningChosen() {
   const source = toFormFields(fields.value.meaning === 'other' ? undefined : item)
   Object.assign(fields.value, Object.fromEntries(OF_THE_MEANING.map(name => [name, source[name]])))

@@ -26,7 +26,7 @@ const procedures = computed(() =>
     label: t.explained(t.procedures[value], t.proceduresHow[value]),
   })),
 )
-// What is ticked stays in sight even if it does not fit, since the refusal will name it.
+// A ticked flag stays visible even if it does not fit the procedure, because the server's error will name it.
 const flags = computed(() =>
   (Object.keys(t.flags) as Flag[])
     .filter(each => !isImplied(each) && (flagFits(each, procedure.value) || fields.value.flags.includes(each)))

@@ -1,4 +1,4 @@
-/** The tree of categories, which their parents alone give. */
+/** Builds the tree of categories from their `parent` fields. */
 import type { CategoryView } from '../../../api/types'
 
 type Node = Pick<CategoryView, 'code' | 'parent'>

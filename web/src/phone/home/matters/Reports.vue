@@ -6,7 +6,7 @@ import CaseRows from '../../CaseRows.vue'
 import type { Row } from './rows'
 import { t } from './words'
 
-/** What needs nothing from the user today: her first few reports, and her standing duties. */
+/** The user's first few reports and standing duties that need no action today. */
 defineProps<{ reports: CasePage | null; duties: Row[]; hasTodos: boolean }>()
 const MAX_REPORTS = 3
 </script>

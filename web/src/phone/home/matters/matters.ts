@@ -17,11 +17,11 @@ const MAX_CASES = 100
 const LAST_OPEN_STEP = 4
 
 interface Matters {
-  /** What needs the user: the urgent first, and last the results to confirm, which hold up no work. */
+  /** The user's to-dos. Urgent ones come first, and results to confirm last, since those hold up no work. */
   todos: ComputedRef<Row[]>
-  /** Her standing duties, which need nothing today. */
+  /** The user's standing duties that need no action today. */
   duties: ComputedRef<Row[]>
-  /** Her cases that are not among the to-dos, the open ones first. */
+  /** The user's cases that are not among the to-dos, the open ones first. */
   reports: ComputedRef<CasePage | null>
   watches: Query<Watches> | null
   /** Whether the usual to-dos are known, or cannot be loaded. */
@@ -39,7 +39,7 @@ async function fetchUnsignedHearings(): Promise<HearingSummary[]> {
   })
 }
 
-/** Load everything of the user's that the home page shows. It asks nothing that her session would be refused. */
+/** Load the user's matters for the home page. Requests that this session may not make are skipped. */
 export function useMatters(): Matters {
   const titleOf = useOwnTitles()
   const { data: cases, error } = useListQuery(url('/cases', { mine: true }), MAX_CASES)

@@ -1,4 +1,4 @@
-/** The rows of a resident's home page that lead to something of hers. */
+/** Builds the rows for a resident's own matters on the home page. */
 import {
   BookOpen,
   CircleCheck,

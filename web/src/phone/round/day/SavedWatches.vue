@@ -4,7 +4,7 @@ import { t } from '../../../care/words'
 import { entries } from '../../../outbox/outbox'
 import { MINUTE_MS } from '../../../time/clock'
 
-// A new watch needs no attention and so has no row. Its arrival is confirmed once.
+// Confirms once that a new watch was saved. It needs no action, so the list has no row for it.
 
 const RECEIPT_MS = 10 * MINUTE_MS
 const lastConfirmedAt = Number(localStorage.watchConfirmedAt ?? 0)

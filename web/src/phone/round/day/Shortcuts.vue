@@ -22,7 +22,7 @@ import { hasRole } from '../../../session/session'
 import PageSection from '../../../ui/layout/PageSection.vue'
 import { t } from './words'
 
-// What a grid worker starts herself, below what waits for her.
+// Links to the things that a grid worker can start, shown below today's list.
 
 readDistrict().catch(() => {})
 const links = computed(() =>

@@ -59,7 +59,7 @@ const promiseTask = (each: CommitmentView): Task => ({
   ],
 })
 
-/** An errand is today's work while she has the papers. It is not overdue while an office has them. */
+/** An errand is due today while the worker has the papers. It is never overdue while an office has them. */
 function errandTask(each: CommitmentView, changes: Entry[]): Task {
   const handedIn = changes.find(({ path }) => path === `/round/${each.commitment_id}/submission`)
   const office = !each.lapsed && ((handedIn?.body.office as string | undefined) ?? each.errand?.office)

@@ -48,7 +48,7 @@ export function listChecks(): Task[] {
     })
 }
 
-/** Her own reports about which somebody has asked her something. */
+/** List the worker's own reports that have an open question. */
 export function listQuestions(): Task[] {
   const page = getList('reports')
   const answered = listChangesSince('reports').filter(({ kind }) => kind === 'answer')

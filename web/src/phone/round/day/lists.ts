@@ -1,4 +1,4 @@
-/** The newest known answers for a grid worker's day. They outlive a page, so that her tab counts what the page lists. */
+/** The latest lists of a grid worker's day. They are kept between pages, so that the tab's count matches the page. */
 import { shallowReactive, watch } from 'vue'
 import { callerId, Problem } from '../../../api/call'
 import { isExpired, loadCopy, type Copy } from '../../../api/copies'
@@ -23,7 +23,7 @@ export interface Lists {
 type ListName = keyof Lists
 
 const CASE_LISTS: ListName[] = ['dangers', 'checks', 'handedOver', 'reports']
-/** The service centre has the same page, but its cases are at its desk. */
+/** Return the lists that the user has. Service centre staff have no case lists here, since those are at their desk. */
 const ownLists = (): ListName[] =>
   (Object.keys(DAY_LISTS) as ListName[]).filter(name => hasRole('grid_worker') || !CASE_LISTS.includes(name))
 

@@ -6,7 +6,7 @@ import type { Group, Task } from './task'
 
 export const TODAY_GROUPS: Group[] = ['danger', 'late', 'today']
 
-/** A matter that several of these list stands under the first. */
+/** The sources of tasks. A matter that is in several is listed under the first. */
 const SOURCES = [
   listDangers,
   listWatches,
