@@ -17,7 +17,7 @@ from chassis.version import read_version
 Check = Callable[[], bool]
 # Returns a JSON document.
 Page = Callable[[], bytes]
-# Answers without the database and the broker, whose outages a restart of this process would not end.
+# Needs neither the database nor the broker, because restarting this process would not fix their outages.
 ALIVE = "/alive"
 _JSON = "application/json"
 # How often the server checks for shutdown. It can be long, because the thread ends with its process.

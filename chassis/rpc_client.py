@@ -141,7 +141,7 @@ class _Session:
             call.settle(error=error)
 
     def retire(self) -> None:
-        """Leave new calls to another connection, and close this one when its own have ended."""
+        """Take no new calls on this connection, and close it once its pending calls have ended."""
         self.retired_at = self.retired_at or time.monotonic()
 
     def _is_needed(self) -> bool:

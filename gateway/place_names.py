@@ -121,7 +121,7 @@ class PlaceNames:
         return Reading(code, at, first.words), first.role
 
     def _group(self, mentions: Sequence[Iterable[Mention]], within: str | None) -> list[tuple[int, Mention]]:
-        """Resolve ambiguous names by the unambiguous ones, and merge names listed together into one mention."""
+        """Resolve ambiguous names by the unambiguous ones, and merge each list of names into one mention."""
         named = [(at, each) for at, found in enumerate(mentions) for each in found]
         certain = {code for _, each in named if len(each.codes) == 1 for code in each.codes}
         groups: list[tuple[int, Mention]] = []

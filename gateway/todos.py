@@ -26,7 +26,7 @@ def merge(parts: Sequence[TodoPart], limit: int) -> Merged:
     """Return the first `limit` to-dos. A matter that several services list stays under its first kind."""
     shared = _find_shared(parts)
     rows = sorted((each for part in parts for each in part.items), key=_get_sort_key)
-    # The rows that are dropped count towards the limit, since nothing is known of those behind them.
+    # Dropped duplicates count towards the limit, because the rows after them have not been fetched.
     page, has_more = rows[:limit], len(rows) > limit or any(part.more for part in parts)
     return Merged(
         items=tuple(filter(None, (_keep_if_first(each, shared.get(each.key, ())) for each in page))),

@@ -30,7 +30,7 @@ _LOG_BYTES, _LOG_BACKUPS = 10 * 2**20, 3
 _FORWARDED = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP)
 # What the command has left running may keep its output open.
 _LAST_LINES_S = 2.0
-# Held from a kill until it is on record.
+# Held from killing a hung process until that has been recorded.
 _KILLING = threading.Lock()
 
 

@@ -56,7 +56,7 @@ NAMES = frozenset(
         "QIAOTOU_DEPARTMENTS_CA",
     }
 )
-# All that a trial copy may have. Any other setting, also one that is added later, may lead to the outside.
+# The only settings that a trial copy may have. Any other could make it contact the outside world.
 TRIAL_NAMES = frozenset(
     {
         "QIAOTOU_ARGON2",

@@ -1,4 +1,4 @@
-"""A command that is refused leaves no empty cell behind, which would be in the way of the real one."""
+"""Removes the empty cell that a refused command has created, which would block the real one."""
 
 import shutil
 from collections.abc import Iterator

@@ -18,7 +18,7 @@ from chassis.data.psycopg_internals import WaitTimeout
 TIMEOUT_S = 8.0
 # For a scan of years of data, on which no person waits.
 SCAN_TIMEOUT_S = 120.0
-# Of the client's time-out: the server cancels a statement before the client closes the connection.
+# The server's share of the client's time-out, so that it cancels a statement before the client hangs up.
 _SERVER_SHARE = 7 / 8
 _POLL_INTERVAL_S = 0.1
 

@@ -8,5 +8,5 @@ import warnings
 
 # A hook also loads the service in programs such as `./qiaotou`, whose users should not see this warning.
 warnings.filterwarnings("ignore", message=r"\s*Eventlet is deprecated")
-# They need eventlet's resolver no more than a service does (see `chassis.run`), and loading it warns of DSA.
+# Like a service (see `chassis.run`), they do not need eventlet's resolver, which warns of DSA when loaded.
 os.environ["EVENTLET_NO_GREENDNS"] = "yes"

@@ -39,6 +39,6 @@ class Matter(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class NoOpenMatters(msgspec.Struct, frozen=True):
-    """Says `why` a feature that names persons or homes has nothing that a change could leave behind."""
+    """Declares `why` a feature that names persons or homes has no open matters that a change affects."""
 
     why: str

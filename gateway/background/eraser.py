@@ -75,7 +75,7 @@ class Eraser:
         return record
 
     def _finish(self, records: Sequence[ErasureRecord | None]) -> int:
-        """Record erasures as done, and return how many are. None stands for one that was done already."""
+        """Record erasures as done, and return their number. None is an erasure that was done already."""
         if left := [each for each in records if each is not None]:
             finish = FinishErasure(record=left[0], others=tuple(left[1:]) or UNSET)
             if not _try_each(self._ask, [finish]):

@@ -33,7 +33,7 @@ class Transcriber:
         self._find_uploads = find_uploads
         self._storage = storage
         self._client = client
-        # A series that is there from the start shows the first failure as a rise.
+        # Create the series at the start, so that Prometheus sees the first failure as an increase.
         for outcome in _OUTCOMES:
             ATTEMPTS.labels(outcome)
 
@@ -53,7 +53,7 @@ class Transcriber:
                 ATTEMPTS.labels("transcribed" if text else "no_speech").inc()
 
     def _transcribe(self, media_id: UUID) -> str:
-        """Return its words. Raises: SpeechServerError, ProgramFailedError, FileNotFoundError."""
+        """Return a recording's text. Raises: SpeechServerError, ProgramFailedError, FileNotFoundError."""
         if (upload := self._find_uploads([media_id]).get(media_id)) is None:
             raise FileNotFoundError
         with self._storage.temporary_folder() as folder:

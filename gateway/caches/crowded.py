@@ -1,4 +1,4 @@
-"""A cache that is used only while a crowd asks, so that a quiet cell always gives a fresh answer."""
+"""A cache that is used only under heavy load, so that a quiet cell always gives a fresh answer."""
 
 import threading
 import time
@@ -8,14 +8,14 @@ from cachetools import TTLCache
 
 from gateway.turns import Turns
 
-# How many answers are fresh at once, and how many in each second after that.
+# The burst size and the rate per second up to which every request gets a fresh answer.
 FRESH_AT_ONCE, FRESH_PER_S = 50, 2
 AGE_S = 10.0
 _MAX_ANSWERS = 2000
 
 
 class CrowdCache[T]:
-    """Gives a crowd the latest answer to the same question, if that is younger than `AGE_S`."""
+    """Above the rate limit, returns the last answer for the same key if it is younger than `AGE_S`."""
 
     def __init__(self, *, monotonic: Callable[[], float] = time.monotonic) -> None:
         self._monotonic = monotonic

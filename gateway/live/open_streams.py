@@ -1,4 +1,4 @@
-"""The open streams: who is admitted, and whom a change may concern."""
+"""Keeps the open streams, limits their number, and finds those that a change may concern."""
 
 import socket
 from collections.abc import Iterator
@@ -10,9 +10,9 @@ from gateway.live.changes import AccountChange, AnyChange, Change, NewMessage
 MAX_STREAMS = 10_000
 # The rest is kept for staff, who must hear of a danger however many residents have a page open.
 RESIDENTS_SHARE = 0.6
-# Those who act on a new report. Their pages never wait for a turn.
+# The roles that act on a new report. Their events are never delayed.
 _RESPONDERS = (Role.DISPATCHER, Role.DEPARTMENT, Role.GRID_WORKER, Role.HOTLINE)
-# For the broker, the metrics and the connection that is being refused.
+# File descriptors reserved for the broker, the metrics and a connection that is being refused.
 _OTHER_FILES = 64
 
 

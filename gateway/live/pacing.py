@@ -1,4 +1,4 @@
-"""Spreads out news for many pages, each of which answers it with a dozen requests."""
+"""Limits the rate of events to pages, since each page reacts to one with a dozen requests."""
 
 from gateway.turns import Turns
 

@@ -13,7 +13,7 @@ from chassis.refusal import Unavailable
 from gateway.live.streams import StreamHandoff
 
 _WAIT_S = 1.0
-# Set while the process takes no connections. Threads that waited for it would not answer reports.
+# Set while the live process takes no connections, so that request threads do not block on it.
 _is_stuck = threading.Event()
 
 

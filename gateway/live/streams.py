@@ -34,7 +34,7 @@ from gateway.live.open_streams import MAX_STREAMS, OpenStreams, Stream
 from gateway.live.pacing import AT_ONCE, DESKS_AT_ONCE, DESKS_PER_S, PAGES_PER_S, Pacer
 from gateway.live.recent import RecentChanges
 
-# Between these times a page has to connect again, which checks its session.
+# A stream ends at a random age in this range. Reconnecting checks its session again.
 SHORTEST_LIFETIME_S, LIFETIME_S = 240.0, 300.0
 _HEARTBEAT_S = 20.0
 # A page with more unread data is disconnected; it connects again.
@@ -43,7 +43,7 @@ _MAX_HANDOFF_BYTES = 8 * 1024
 _HEARTBEAT = b":\n\n"
 _RETRY, _RETRY_MS = b"retry: %d\n\n", 3000
 _ENDING = b"event: ending\nid: %b\ndata: {}\n\n"
-# An event id after which nothing is known.
+# An event id that no replay can start from.
 _BEHIND = "0"
 _READ_AGAIN = encode_change(NewMessage(recipients=frozenset()))
 _HEAD = b"""HTTP/1.1 200 OK\r
@@ -162,7 +162,7 @@ class Streams:
         self._expire_and_heartbeat()
 
     def _accept(self) -> None:
-        """Take the connections that the gateway has sent, but let a flood of them not delay changes."""
+        """Accept the connections that the gateway has passed on, a few at a time so that changes go on."""
         with suppress(BlockingIOError):
             for _ in range(AT_ONCE):
                 handoff, passed, _, _ = socket.recv_fds(self._arrivals, _MAX_HANDOFF_BYTES, 1)
@@ -171,7 +171,7 @@ class Streams:
                     self._answer(socket.socket(fileno=descriptor), decoded)
 
     def _answer(self, connection: socket.socket, handoff: StreamHandoff) -> None:
-        """Begin a stream, or refuse it. A browser that was only disconnected would be back at once."""
+        """Begin a stream, or send a refusal. Merely disconnecting would make the browser retry at once."""
         connection.settimeout(0)
         now = self._monotonic()
         until = now + _random.uniform(SHORTEST_LIFETIME_S, LIFETIME_S)
@@ -212,7 +212,7 @@ class Streams:
                 self._end(stream)
 
     def _tell(self, stream: Stream, change: News) -> None:
-        """Send a change if it concerns a page. Pages take turns for what many of them may get."""
+        """Send a change if it concerns a page. Changes that go to many pages are rate-limited."""
         if not concerns(stream.principal, change):
             return
         if stream.is_resident and not isinstance(change, Change):
@@ -279,7 +279,7 @@ class Streams:
                 self._schedule(stream, now)
 
     def _expire(self, stream: Stream) -> None:
-        """End an old stream. A resident's page is promised what it misses, so that it need not read again."""
+        """End an old stream. A resident's page gets an event id, so that it can resume without a reload."""
         if stream.is_resident:
             event_id = _BEHIND if self._phones.drop(stream) else self._recent.last_id
             self._send(stream, _ENDING % event_id.encode())

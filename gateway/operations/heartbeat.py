@@ -22,7 +22,7 @@ _MAX_AGE = timedelta(minutes=2)
 
 
 def check_heartbeat_url(url: str) -> None:
-    """Check the setting, without repeating it: the address is a secret. Raises: ValueError."""
+    """Check the address without quoting it in the error, since it is a secret. Raises: ValueError."""
     address = urlsplit(url)
     if url and (address.scheme not in {"http", "https"} or not address.hostname or address.username):
         raise ValueError(f"{HEARTBEAT_URL} must begin with https:// or http://, and have no user name")
@@ -41,7 +41,7 @@ class Heartbeat:
         self._is_failing = False
 
     def beat(self, state: Operations | None, *, now: datetime) -> None:
-        """Request the address, unless silence is the only way to report that something is wrong."""
+        """Send the heartbeat. It is withheld if there is a problem that cannot be reported otherwise."""
         if state is None or now - state.at > _MAX_AGE:
             return
         if any(each.urgency is Urgency.URGENT for each in state.problems) and not self._can_mail():

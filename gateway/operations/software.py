@@ -62,7 +62,7 @@ class DepartmentSoftware(Collector):
     def list_awaited(
         self, departments: Sequence[DepartmentQueue], *, broker_since: datetime | None, now: datetime
     ) -> set[str]:
-        """Return the departments whose software cannot be called absent yet.
+        """Return the departments whose software has not had time to connect yet.
 
         The broker has only just started, or the database has not yet said which departments have software.
         """

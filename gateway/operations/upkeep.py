@@ -32,7 +32,7 @@ class Upkeep:
         self.backup_checked_at: datetime | None = None
 
     def record_start(self, now: datetime) -> None:
-        """Record the first start of a cell that has no backup yet; later starts do not put its alert off."""
+        """Record the first start of a cell without a backup, so that restarts do not delay the alert."""
         if self._record is None or not self._expected or backup_records.read(self._record):
             return
         self._started_at, marker = now, self._record.with_name(backup_records.DUE_SINCE)

@@ -161,7 +161,7 @@ def _with_case_excerpt(view: OrderView, excerpt: CaseExcerpt | None, previews: d
 
 
 def _get_meaning(category: str, excerpt: CaseExcerpt) -> int | msgspec.UnsetType:
-    """Return the meaning in which a case has a category, unless it has got another category since."""
+    """Return which meaning of a category's code a case has, unless it was reclassified since."""
     return excerpt.meaning if excerpt.category == category else msgspec.UNSET
 
 

@@ -138,7 +138,7 @@ def _list_upcoming_events(
 
 
 def _format_area(words: Words, incident: PublicIncident, codes: tuple[str, ...]) -> str:
-    """Name some of an incident's places: each community, with its grids and buildings unless it is whole."""
+    """Name an incident's places by community, listing grids and buildings if only part is affected."""
     names, places = app_services().names.get() or {}, send_query(NamePlaces(codes=codes))
     parts = []
     for code in incident.communities:

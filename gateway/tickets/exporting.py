@@ -78,7 +78,7 @@ def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
     get_district = cache(lambda: send_query(GetDistrict()))
     for ticket in found.items:
         record, result = found.replies[ticket.case_id], findings[ticket.case_id]
-        # What the hotline has taken out of a reply must not leave in the cell beside it.
+        # Use the edited reply as the result too, so that text which the hotline has removed is not exported.
         if record.current and not ticket.refusal and result not in record.current.text:
             result = reply_text.remove_frame(record.current.text, get_district())
         if withdrawal := found.withdrawals.get(ticket.case_id):

@@ -12,9 +12,9 @@ from contracts.states import CaseState
 from gateway.tickets.workbook import REFUSALS
 
 _CITY_HOTLINE = "12345"
-# Stands for the words of a ticket that may not be quoted, and does not tell why.
+# Replaces the text of a ticket that may not be quoted, without saying why.
 _SEE_TICKET = "详见工单。"
-# The screen begins the reason for a withdrawal so. It is a note for colleagues.
+# The prefix that the client adds to a withdrawal's reason. It is meant only for colleagues.
 _WITHDRAWAL = "撤回："
 _CALLER_LABEL = "(?:联系)?(?:电话|手机号?|方式)|姓名|身份证号?"
 _ONLY_MASKS = re.compile(rf"[(（](?:{_CALLER_LABEL}|{re.escape(MASK)}|[\s:：,，、/])+[)）]")
@@ -76,7 +76,7 @@ def _format_day(day: date) -> str:
 def find_warnings(
     text: str, district: DistrictView, *, is_progress: bool = False
 ) -> tuple[ReplyWarning, ...]:
-    """Return the doubts about a reply, which a person may have rewritten. One of progress may promise."""
+    """Return the warnings about a reply. A progress report may contain promises."""
     own_words = _remove_closing(text, district)
     finding = _extract_finding(own_words, district)
     found = {

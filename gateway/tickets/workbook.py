@@ -70,12 +70,12 @@ def format_result(ticket: TicketCase, labels: Labels, *, result: str) -> tuple[s
 
 
 def format_withdrawal(ticket: TicketCase, withdrawal: TicketWithdrawal) -> tuple[str, ...]:
-    """Return what a ticket that the hotline has returned, answered or withdrawn says of its case."""
+    """Return the result cells of a ticket that the hotline has returned, answered or withdrawn."""
     return _pad(ticket.number, "热线已处理", "", withdrawal.text, _format_minute(withdrawal.at))
 
 
 def format_new_return(ticket: TicketCase) -> tuple[str, ...]:
-    """Return what a row says whose return is not imported yet: nothing that the city has rejected."""
+    """Return the cells of a row whose return is not imported yet. The rejected result is left out."""
     return (*_pad(ticket.number, "未导入：退回重办待热线导入"), "", "未确认")
 
 

@@ -92,7 +92,7 @@ def up(
             save_shell_settings(cell)
         if mode == DEMO and not empty:
             first_cases.request(cell)
-    # A service that ended here would neither guard the cell nor stop it.
+    # Under systemd the command must keep running, or the unit could neither restart nor stop the cell.
     if was_running and not systemd.is_service():
         _show_summary(cell, display, lan=False)
         _fill_demo(cell, display, empty=empty)

@@ -52,10 +52,6 @@ class UnhandledMessages:
             raise OperatorError(f"There is no dead letter {key}; ./qiaotou parked list shows them all.")
         return False
 
-    def count_parked(self) -> int:
-        """Return the number of parked messages. Raises: OperatorError."""
-        return len(self._parked_messages.all())
-
     def count_dead_letters(self) -> dict[str, int]:
         """Return the number of dead letters of each department that has any. Raises: OperatorError."""
         return self._dead.count_by_department()

@@ -210,8 +210,8 @@ def restore_secrets(keys: Keys, cell: Cell) -> None:
 def _check_keys_match_cell(keys: Keys, cell: Cell) -> None:
     if keys.sealing_version < cell.secrets.sealing_version:
         raise OperatorError(
-            f"The cell uses key {cell.secrets.sealing_version} for personal data, but this copy ends with key "
-            f"{keys.sealing_version}. Use a later one."
+            f"The cell uses key {cell.secrets.sealing_version} for personal data, but this copy ends with "
+            f"key {keys.sealing_version}. Use a later one."
         )
     known = [path.read_text(encoding="utf-8") for path in cell.departments.glob("*.env")]
     passwords = select_department_passwords(keys.secrets).values()

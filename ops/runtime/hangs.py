@@ -17,7 +17,7 @@ from ops.ports import LOOPBACK
 ROUND_S = 10.0
 # How long a process may be silent while it does nothing, and how much CPU time it may use while it is silent.
 MAX_IDLE_S, MAX_COMPUTING_S = 60.0, 300.0
-# Of a period: the time on a CPU, or waiting for one, below which a process has done nothing.
+# A process is idle if it runs, or waits for a CPU, for less than this share of a period.
 _IDLE_SHARE = 0.05
 # A longer period means that the observer itself was held up, as when a virtual machine is paused.
 _MAX_PERIOD_S = 1.5 * ROUND_S
@@ -74,7 +74,7 @@ class Silence:
 
 
 class WatchedProcess:
-    """One running process. A question stays open across rounds, so a late answer counts too."""
+    """Watches one process. A liveness request stays open across rounds, so a late answer counts too."""
 
     def __init__(self, pid: int, pool: Executor) -> None:
         self._process = psutil.Process(pid)

@@ -213,7 +213,7 @@ def _build_gateway_program(cell: Cell, servers: Servers, name: str, mode: str, w
 
 
 def build_monitoring_variables(cell: Cell, servers: Servers) -> dict[str, str]:
-    """Return the gateway's variables that say where to find what is checked."""
+    """Return the variables that tell the gateway where to find the things that it monitors."""
     # Others back up a database server that the cell does not manage.
     is_backed_up = (servers.postgres or is_composed()) and not cell.is_trial
     return {

@@ -253,7 +253,7 @@ def delete_data(cell: Cell, *, keep: Collection[str] = ()) -> None:
     DepartmentList(cell).path.unlink(missing_ok=True)
     cell.samples_journal.unlink(missing_ok=True)
     cell.present_journal.unlink(missing_ok=True)
-    # What was recorded of the old data must raise no alert about the next.
+    # Delete the old data's records too, so that they raise no alerts about the new data.
     shutil.rmtree(watchdog.get_hangs_folder(cell), ignore_errors=True)
     replace_private(cell.backup_record.with_name(DUE_SINCE), datetime.now(UTC).isoformat())
 

@@ -1,4 +1,4 @@
-"""Remembers whether systemd runs a cell, so that printed commands do not take it out of systemd's hands."""
+"""Remembers whether systemd runs a cell, so that printed advice uses `systemctl` for it."""
 
 import os
 from pathlib import Path

@@ -17,7 +17,7 @@ from ops.runtime.hangs import ROUND_S, WatchedProcess
 from ops.runtime.supervision import Supervisor
 
 NAME = "watchdog"
-# More than a cell can have processes, so that no question waits behind an unanswered one.
+# More threads than a cell can have processes, so that no check waits behind one that hangs.
 _THREADS = 64
 
 

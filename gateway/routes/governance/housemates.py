@@ -39,7 +39,7 @@ def _find(
     members: Iterable[UUID] = (),
     timeout_s: float = TIMEOUT_S,
 ) -> tuple[Housemates, ...]:
-    """Return the housemates for the election committee or the district; nobody else decides by them."""
+    """Return the housemates if the caller is on the election committee or is district staff."""
     persons = (*(each.person_id for each in desk.contenders or ()), *candidates)
     if not persons or not (desk.presides or principal().has(Role.DISPATCHER)):
         return ()

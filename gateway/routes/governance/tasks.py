@@ -214,7 +214,7 @@ def release_task_names(body: dict[str, Any], task_id: UUID) -> Response:
     opening = ReleaseTaskNames(command_id=key, task_id=task_id, released=released, **body)
     send_query(CheckTaskRelease(release=opening))
     # The department reaches the list only through the task, so the first command alone discloses nothing.
-    # This is no pair, because a second command sent later could undo the clerk's revocation.
+    # Do not use `send_pair` here: a second command that is sent later could undo the clerk's revocation.
     return answer(send_command(replace(opening, released=send_command(release))))
 
 

@@ -37,7 +37,7 @@ _ALL = only(Role.GRID_WORKER, Role.CLERK, Role.RESIDENT)
 _PLANNERS = only(Role.CLERK, Role.COMMITTEE, Role.DISPATCHER, Role.INSPECTOR)
 _STEP = ("not_found", "illegal_transition")
 _WATCH, _TASK = "/watches/<uuid:commitment_id>", "/volunteers/tasks/<uuid:commitment_id>"
-# What the gateway finds out about a case, and no caller may claim.
+# The fields that the gateway looks up itself, and that a caller may not set.
 _FINDINGS = {"has_order", "is_case_open"}
 _ONE, *_PAIR = (f"01893f5a-0000-7000-8000-00000000000{each}" for each in (1, 2, 3))
 
