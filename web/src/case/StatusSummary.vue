@@ -65,7 +65,8 @@ const mayObject = computed(() => {
 })
 const isCheckedByCentre = computed(() => {
   const { confidential, danger, verifier } = props.view
-  return !!(confidential || danger || (!own.value && verifier && verifier !== 'grid_worker'))
+  const hasOtherVerifier = !own.value && verifier && verifier !== 'grid_worker'
+  return !!(confidential || danger || hasOtherVerifier)
 })
 const isRepair = computed(() => (props.view.restriction?.procedure ?? 'repair') === 'repair')
 const hasObjected = computed(() => addedSinceResult(props.lines).length > 0)

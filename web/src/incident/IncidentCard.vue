@@ -22,7 +22,9 @@ const incident = useIncident(() => props.id)
 const form = useForm({ draft: `leave ${props.view?.case_id ?? props.id}`, initial: {} })
 const mayLeave = computed(() => {
   const { view } = props
-  return !!view && (view.mine || ((hasRole('hotline') || hasRole('clerk')) && allows(view, 'add_text')))
+  if (!view) return false
+  const takesCalls = hasRole('hotline') || hasRole('clerk')
+  return view.mine || (takesCalls && allows(view, 'add_text'))
 })
 
 async function leave() {

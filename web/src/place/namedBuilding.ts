@@ -47,7 +47,8 @@ export function buildingChanges(
   named: readonly PlaceView[],
 ): Partial<PlaceDraft> | null {
   const isFilled = isBuildingFilled(draft)
-  const isGiven = !isFilled && (draft.grid || draft.address.trim() || (draft.point && !draft.locatedAt))
+  const isMarkedOnMap = draft.point && !draft.locatedAt
+  const isGiven = !isFilled && (draft.grid || draft.address.trim() || isMarkedOnMap)
   // The places are not known yet when a stored draft opens.
   if (isGiven || !offered.length) return null
   const building = findNamedBuilding(draft, offered, named) ?? undefined

@@ -30,7 +30,8 @@ export function homeChanges(
   const isElsewhere = !mentionsOwnHome(draft.text) || (building && mentionsOtherBuilding(draft, building, named))
   if (isElsewhere) return isHomePrefilled(draft) ? { grid: null, home: null, filledHome: null } : null
   const isOwnBuilding = isBuildingFilled(draft) && draft.grid === building?.code
-  const isChosen = (draft.grid && !isOwnBuilding) || draft.address.trim() || (draft.point && !draft.locatedAt)
+  const isMarkedOnMap = draft.point && !draft.locatedAt
+  const isChosen = (draft.grid && !isOwnBuilding) || draft.address.trim() || isMarkedOnMap
   return building && home && !isChosen && !draft.filledHome
     ? { grid: building.code, home, filledHome: home.code }
     : null

@@ -3,8 +3,11 @@ import { hasDesk, wideScreen } from '../../router/router'
 import { hasRole } from '../../session/session'
 
 /** Return the path of today's list. It is the home page of a grid worker who has no desk or orders. */
-export const todayPath = (): string =>
-  hasRole('grid_worker') && !hasRole('department') && !(hasDesk.value && wideScreen.matches) ? '/' : '/today'
+export function todayPath(): string {
+  const opensOnDesk = hasDesk.value && wideScreen.matches
+  const isHomePage = hasRole('grid_worker') && !hasRole('department') && !opensOnDesk
+  return isHomePage ? '/' : '/today'
+}
 
 /** Return the URL of the page that handles an errand, a promise or a visit. */
 export function commitmentLink({ kind, commitment_id: id, household }: CommitmentView): string {

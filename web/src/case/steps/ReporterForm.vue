@@ -63,7 +63,8 @@ const needsText = computed(() => mode.value !== 'rate' || isObjecting.value)
 const invitation = computed(() => {
   if (!hasBar) return ''
   if (mode.value === 'answer') return values.text || attachments.value.length ? '' : handlingWords.toAnswer
-  return mode.value === 'rate' && own.value && !isObjecting.value && !values.score ? handlingWords.toRating : ''
+  const lacksRating = mode.value === 'rate' && own.value && !isObjecting.value && !values.score
+  return lacksRating ? handlingWords.toRating : ''
 })
 /** An objection takes no files, so its recordings are added to the report. */
 const maySpeakObjection = computed(() => mode.value !== 'answer' && needsText.value && allows(props.case, 'add_text'))

@@ -67,11 +67,11 @@ export interface Kind {
 }
 
 const casePage = (id: string): string => `/cases/${id}`
-const within = (prefix: string) => (id: string) => prefix + id
+const withPrefix = (prefix: string) => (id: string) => prefix + id
 const at = (address: string) => () => address
 /** Return the village that an order was passed to, without the name of its street. */
 const villageOf = ({ passed_to: code }: Todo, names: TodoPage['names']) => named(names, code).replace(/^.* › /, '')
-const incidentPage = within('/desk/incidents#')
+const incidentPage = withPrefix('/desk/incidents#')
 const triageTask: Loader = () => import('../triage/TaskPane.vue')
 const visit: Loader = () => import('../visits/VisitPane.vue')
 const approval: Loader = () => import('../approvals/ApprovalPane.vue')
@@ -126,7 +126,7 @@ export const KINDS: Record<TodoKind, Kind> = {
   overdue: { icon: AlarmClock, chip: 'urging', page: casePage, pane: caseSteps },
   supervision: { icon: Flag, chip: 'urging', page: casePage, pane: caseSteps },
   application: { icon: FileText, chip: 'applications', page: casePage, pane: caseSteps },
-  errand: { icon: Briefcase, chip: 'errands', page: within('/errands/') },
+  errand: { icon: Briefcase, chip: 'errands', page: withPrefix('/errands/') },
   ticket_reply: { icon: Headset, chip: 'tickets', page: casePage, pane: () => import('../tickets/ReplyPane.vue') },
   ticket: { icon: Headset, chip: 'tickets', page: casePage, pane: caseSteps },
   archive: {
@@ -137,11 +137,11 @@ export const KINDS: Record<TodoKind, Kind> = {
     bulk: () => import('../archive/ArchiveButton.vue'),
   },
   handed_over: { icon: Inbox, chip: 'handedOver', page: casePage, pane: caseSteps },
-  conference: { icon: Landmark, chip: 'conference', page: within('/desk/conference#') },
+  conference: { icon: Landmark, chip: 'conference', page: withPrefix('/desk/conference#') },
   problem: {
     icon: Repeat,
     chip: 'conference',
-    page: within('/cockpit/recurring#'),
+    page: withPrefix('/cockpit/recurring#'),
     pane: () => import('../cockpit/recurring/ProblemPane.vue'),
   },
   roll_call: {
@@ -159,27 +159,27 @@ export const KINDS: Record<TodoKind, Kind> = {
   },
   data_request: { icon: ShieldCheck, chip: 'residents', page: at('/people') },
   phone: { icon: Phone, chip: 'phones', page: at('/desk/phones'), pane: () => import('../phones/PhonesPane.vue') },
-  canvass: { icon: ListChecks, chip: 'grids', page: within('/desk/canvasses#') },
+  canvass: { icon: ListChecks, chip: 'grids', page: withPrefix('/desk/canvasses#') },
   vacant_grid: { icon: MapPin, chip: 'grids', page: at('/desk/grids') },
   unattended_grid: { icon: MapPin, chip: 'grids', page: at('/desk/grids') },
   task: { icon: ClipboardList, chip: 'tasks', page: at('/desk/tasks'), pane: delegatedTask },
   task_dispute: { icon: Scale, chip: 'tasks', page: at('/desk/tasks'), pane: delegatedTask },
-  topic: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#topic-') },
-  hearing: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#hearing-') },
-  small_hearing: { icon: MessagesSquare, chip: 'decisions', page: within('/desk/decisions#small-') },
+  topic: { icon: MessagesSquare, chip: 'decisions', page: withPrefix('/desk/decisions#topic-') },
+  hearing: { icon: MessagesSquare, chip: 'decisions', page: withPrefix('/desk/decisions#hearing-') },
+  small_hearing: { icon: MessagesSquare, chip: 'decisions', page: withPrefix('/desk/decisions#small-') },
   vote: {
     icon: Vote,
     chip: 'decisions',
     page: id => `/desk/${hasRole('committee') ? 'decisions' : 'elections'}#${id}`,
   },
-  assembly: { icon: Users, chip: 'decisions', page: within('/desk/decisions#assembly-') },
+  assembly: { icon: Users, chip: 'decisions', page: withPrefix('/desk/decisions#assembly-') },
   election: {
     icon: Vote,
     chip: 'decisions',
     page: id => (hasRole('dispatcher') ? '/desk/elections' : `/elections/${id}`),
   },
-  committee_handover: { icon: Stamp, chip: 'decisions', page: within('/office/') },
-  committee_ending: { icon: Stamp, chip: 'decisions', page: within('/office/') },
+  committee_handover: { icon: Stamp, chip: 'decisions', page: withPrefix('/office/') },
+  committee_ending: { icon: Stamp, chip: 'decisions', page: withPrefix('/office/') },
   seat_ending: { icon: Users, chip: 'decisions', page: at('/desk/organisation#committees') },
   committee_supervisors: { icon: Users, chip: 'decisions', page: at('/desk/organisation#committees') },
   committee_appraisal: {
@@ -190,7 +190,7 @@ export const KINDS: Record<TodoKind, Kind> = {
   report_correction: {
     icon: FileText,
     chip: 'decisions',
-    page: within('/desk/public-reports#'),
+    page: withPrefix('/desk/public-reports#'),
     facts: todo => [t.period(todo.subject_id.split('-'))],
   },
   setup: { icon: ListChecks, chip: 'setup', page: at('/desk/setup') },

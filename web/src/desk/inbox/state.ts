@@ -155,7 +155,8 @@ function createState(source?: RowSource) {
     const top = isPaused.value ? undefined : waiting[0]
     const own = source?.first(waiting)
     // The list scrolls to the open row, which must not take a danger out of sight.
-    const first = own && (!top?.danger || own.danger || source!.isPinned(own)) ? own : top
+    const wouldHideDanger = own && top?.danger && !own.danger && !source!.isPinned(own)
+    const first = own && !wouldHideDanger ? own : top
     if (first) open(first.key)
   }
 

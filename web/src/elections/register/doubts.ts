@@ -2,7 +2,7 @@
 import type { Contender, ElectionDesk, Housemates } from '../../api/types'
 
 /** Keep one of the two directions in which a pair of contenders is listed. */
-const once = (pairs: Housemates[]): Housemates[] =>
+const uniquePairs = (pairs: Housemates[]): Housemates[] =>
   pairs.filter(
     (pair, index) =>
       !pairs.slice(0, index).some(each => each.person_id === pair.housemate_id && each.housemate_id === pair.person_id),
@@ -24,7 +24,7 @@ export const pairsWithPresiding = ({ housemates = [], seats }: ElectionDesk): Ho
 
 /** Return the housemates among the candidates or, once every round is final, among the winners. */
 export const pairsOnCommittee = (election: ElectionDesk): Housemates[] =>
-  once(pairsAmong(election, election.stage === 'decided' ? winnersOf(election) : (election.contenders ?? [])))
+  uniquePairs(pairsAmong(election, election.stage === 'decided' ? winnersOf(election) : (election.contenders ?? [])))
 
 /** Return the winners about whom the district decides before anybody takes office. */
 export function listDoubtful(election: ElectionDesk): Contender[] {

@@ -15,7 +15,11 @@ export function useReceipt(id: string) {
   const isCaseId = ref(false)
   void loadEntry(id).then(stored => (isCaseId.value = !stored))
   /** Empty while there is no case that the reporter may read. */
-  const caseId = computed(() => (isCaseId.value ? id : (!entry.value?.body.anonymous && entry.value?.caseId) || ''))
+  const caseId = computed(() => {
+    if (isCaseId.value) return id
+    if (entry.value?.body.anonymous) return ''
+    return entry.value?.caseId ?? ''
+  })
   const query = useCustomQuery(() => caseId.value, {
     ask: async case_id => (case_id ? api.get(url('/cases/{case_id}', { case_id })) : null),
   })
