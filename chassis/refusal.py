@@ -69,7 +69,8 @@ class IllegalTransition(Refusal):
     def __init__(
         self, state: str | None, step: str, *, life_cycle: str = "", possible: Iterable[str] = ()
     ) -> None:
-        sentence, steps = f"{step} is not possible in {state or '-'}", ", ".join(possible)
+        sentence = f"{step} is not possible in {state or '-'}"
+        steps = ", ".join(possible)
         fields = {"state": state or "-", "step": step}
         if life_cycle and steps:
             sentence += f"; possible now: {steps}"

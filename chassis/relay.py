@@ -185,7 +185,8 @@ class DatabaseRelay(threading.Thread):
     def _relay(self, connection: Connection, publisher: Publisher) -> None:
         """Poll the outbox and publish unsent rows until `stopping` is set."""
         listener = OutboxListener(connection, self._stopping)
-        poll, busy_at = _MIN_POLL_S, time.monotonic()
+        poll = _MIN_POLL_S
+        busy_at = time.monotonic()
         while not self._stopping.is_set():
             held = self._backoff.list_held(time.monotonic())
             rows = list_unsent(connection, held=held, limit=_BATCH)
@@ -198,7 +199,8 @@ class DatabaseRelay(threading.Thread):
                 self._stopping.wait(poll)
                 busy_at = time.monotonic()
             elif listener.wait(poll if time.monotonic() - busy_at < _RESTS_AFTER_S else _RESTING_POLL_S):
-                poll, busy_at = _MIN_POLL_S, time.monotonic()
+                poll = _MIN_POLL_S
+                busy_at = time.monotonic()
             else:
                 poll = min(poll * _SLOWER, _MAX_POLL_S)
 
@@ -233,7 +235,8 @@ class DatabaseRelay(threading.Thread):
             self._backoff.record_failure(destination, now, is_certain=is_certain)
 
     def _record_metrics(self, sent: list[UnsentRow], failed: list[UnsentRow]) -> None:
-        name, now = self._database_name, datetime.now(UTC)
+        name = self._database_name
+        now = datetime.now(UTC)
         for exchange, number in Counter(row.exchange for row in sent).items():
             metrics.RELAY_PUBLISHED.labels(name, exchange).inc(number)
         lag = metrics.OUTBOX_LAG.labels(name)

@@ -200,7 +200,8 @@ class _ConnectionAttempt:
 
     def needs_retry(self) -> bool:
         """Return whether the connection failed, was lost or retired, or belongs to the parent of a fork."""
-        ended, session = self._ended.is_set(), self.session
+        ended = self._ended.is_set()
+        session = self.session
         lost = ended and (session is None or not session.alive or session.retired_at is not None)
         return lost or self.pid != os.getpid()
 
@@ -272,7 +273,8 @@ class RpcClient:
         permit = self._breaker.begin(service)
         if permit is None:
             raise ServiceUnavailable("it does not answer, and somebody is trying already")
-        answered, started = False, time.monotonic()
+        answered = False
+        started = time.monotonic()
         try:
             replies = self._send(messages, context, min(timeout_s, TRIAL_S) if permit.is_trial else timeout_s)
             answered = True

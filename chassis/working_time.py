@@ -120,7 +120,8 @@ def compute_remaining(now: datetime, due_at: datetime, limit: Limit, calendar: C
     if now >= due_at:
         return NOTHING
     if limit.unit is Unit.WORKING_DAYS:
-        today, last = now.astimezone(calendar.zone), due_at.astimezone(calendar.zone)
+        today = now.astimezone(calendar.zone)
+        last = due_at.astimezone(calendar.zone)
         return count_working_days(today.date() + DAY, last.date(), calendar) * DAY
     if limit.unit is Unit.WORKING_HOURS:
         return calendar.measure_work_until(due_at) - calendar.measure_work_until(now)

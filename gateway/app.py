@@ -158,7 +158,8 @@ def install_services(
     read_speech_settings(settings)
     # Without a configured key, what it signs is valid until the gateway restarts.
     key = settings.file_key or generate_key()
-    places, names = Places(lambda: _fetch_grid_communities(rpc)), names or Cached(lambda: _fetch_names(rpc))
+    places = Places(lambda: _fetch_grid_communities(rpc))
+    names = names or Cached(lambda: _fetch_names(rpc))
     place_names = Cached(partial(_fetch_place_names, rpc))
     reorganisations = Reorganisations(
         partial(_fetch_account, rpc), on_change=(places.expire, names.expire, place_names.expire)

@@ -169,7 +169,9 @@ class AreaNames:
         return "".join(letters)
 
     def _read_clause(self, typed: str, *, names_district: bool, follows_home: bool) -> list[Mention]:
-        clause, found, last_end = self._correct(typed), list[Mention](), 0
+        clause = self._correct(typed)
+        found = list[Mention]()
+        last_end = 0
         ends = dict(self._gazetteer.find_spans(clause))
         for start, end in ends.items():
             before, after = clause[max(0, start - _WINDOW) : start], clause[end : end + _WINDOW]
@@ -291,7 +293,8 @@ def _prefer_towns(spellings: list[_Spelling]) -> frozenset[str]:
 
 def _find_role(context: _Context) -> Role:
     before, after, *_ = context
-    home, matter = _HOME.search(before), _MATTER.search(before)
+    home = _HOME.search(before)
+    matter = _MATTER.search(before)
     if matter and not (home and home.start() > matter.start()) and not _ELSEWHERE_BY_DAY.match(after):
         return Role.MATTER
     return Role.HOME if home or after.startswith(("村民", "居民", "的村民", "的居民")) else Role.UNSAID

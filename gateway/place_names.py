@@ -59,7 +59,8 @@ class PlaceNames:
             for name in map(make_searchable, _list_names(place)):
                 names.append((name, code))
                 if place.tier == Tier.BUILDING and (found := _NUMBERED.fullmatch(name)):
-                    estate, number = found[1].removesuffix(_ESTATE) or _ESTATE, found[2]
+                    estate = found[1].removesuffix(_ESTATE) or _ESTATE
+                    number = found[2]
                     self._by_number[number].add(code)
                     self._by_estate[estate].add(code)
                     self._estates_of_grid[get_grid_code(place)].add(estate)
@@ -111,7 +112,8 @@ class PlaceNames:
         if (code := self._find_common_ancestor(first.codes)) is None or code == within:
             return None, None
         # A later name can narrow down a single place, but not a list of places.
-        for later, each in groups if len(first.codes) == 1 else ():
+        candidates = groups if len(first.codes) == 1 else []
+        for later, each in candidates:
             if (
                 (other := self._find_common_ancestor(each.codes))
                 and other != code

@@ -27,7 +27,8 @@ def merge(parts: Sequence[TodoPart], limit: int) -> Merged:
     shared = _find_shared(parts)
     rows = sorted((each for part in parts for each in part.items), key=_get_sort_key)
     # Dropped duplicates count towards the limit, because the rows after them have not been fetched.
-    page, has_more = rows[:limit], len(rows) > limit or any(part.more for part in parts)
+    page = rows[:limit]
+    has_more = len(rows) > limit or any(part.more for part in parts)
     return Merged(
         items=tuple(filter(None, (_keep_if_first(each, shared.get(each.key, ())) for each in page))),
         counts=_count(parts, [group for groups in shared.values() for group in groups[1:]]),

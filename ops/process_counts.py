@@ -13,7 +13,9 @@ _COUNT = re.compile(r"(\w+)=(\d{1,3})")
 
 def get_max_processes(process: str, services: Iterable[str]) -> int:
     """Return the maximum number of processes of a kind. The relay and live run only one."""
-    return PARTITIONS if process in services else _MAX_GATEWAYS if process == GATEWAY else 1
+    if process in services:
+        return PARTITIONS
+    return _MAX_GATEWAYS if process == GATEWAY else 1
 
 
 def list_names(process: str, count: int) -> tuple[str, ...]:
@@ -33,7 +35,8 @@ def read_counts(texts: Iterable[str], *, services: Iterable[str]) -> dict[str, i
         found = _COUNT.fullmatch(text)
         if found is None:
             raise OperatorError(f"{text!r} is not a process and a number, such as intake=2.")
-        process, count = found[1], int(found[2])
+        process = found[1]
+        count = int(found[2])
         most = get_max_processes(process, services)
         if process not in {*services, GATEWAY}:
             raise OperatorError(f"Only {', '.join(services)} and {GATEWAY} can have several processes.")

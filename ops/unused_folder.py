@@ -16,7 +16,8 @@ def remove_if_unused(folder: Path) -> Iterator[None]:
     if Cell.exists(folder):
         yield
         return
-    existed, before = folder.exists(), set(folder.glob("*"))
+    existed = folder.exists()
+    before = set(folder.glob("*"))
     try:
         yield
     finally:

@@ -26,7 +26,9 @@ class Frontier(msgspec.Struct, frozen=True):
 
     def with_leaf(self, leaf: bytes) -> Self:
         """Return a new frontier with the leaf hash `leaf` appended."""
-        peaks, node, size = list(self.peaks), leaf, self.size
+        peaks = list(self.peaks)
+        node = leaf
+        size = self.size
         while size % 2:
             node = hash_node(peaks.pop(), node)
             size //= 2

@@ -117,7 +117,8 @@ class Vault:
 
     def seal(self, text: str, column_ref: ColumnRef) -> bytes:
         """Encrypt a value that is stored at `column_ref`."""
-        header, nonce = self.header, token_bytes(_NONCE_BYTES)
+        header = self.header
+        nonce = token_bytes(_NONCE_BYTES)
         return header + nonce + self._get_cipher(header).encrypt(nonce, text.encode(), column_ref.data)
 
     def open(self, sealed: bytes, column_ref: ColumnRef) -> str:

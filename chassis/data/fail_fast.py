@@ -29,7 +29,8 @@ class DatabaseBreaker:
         """Check that this thread may use the database. Raises: sqlalchemy.exc.TimeoutError."""
         if not self._is_open:
             return
-        now, thread = self._clock(), threading.get_ident()
+        now = self._clock()
+        thread = threading.get_ident()
         if now >= self._next_trial:
             self._next_trial, self._trial_thread = now + self._trial_s, thread
         elif thread != self._trial_thread:

@@ -158,7 +158,8 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
     def _update(self, changes: list[Change[K, V]]) -> None:
         """Update existing rows, writing only the columns that changed in at least one row."""
         changed = set[int]()
-        columns, new_values = self._mapped_columns, [self._get(each.new) for each in changes]
+        columns = self._mapped_columns
+        new_values = [self._get(each.new) for each in changes]
         for old, new in zip((self._get(each.old) for each in changes), new_values, strict=True):
             # Identity first: `msgspec.structs.replace` keeps the objects that it does not replace.
             other = compress(range(len(columns)), map(is_not, old, new, strict=True))

@@ -134,7 +134,8 @@ class Inbox:
 
     def _is_current(self, each: IncomingEvent) -> bool:
         """Return whether the event belongs to its source's latest epoch, and was not undone by a restore."""
-        source, epoch = each.event.source, get_epoch(each.event)
+        source = each.event.source
+        epoch = get_epoch(each.event)
         latest = self._epochs.get(source, FIRST_EPOCH)
         if epoch > latest:
             self._epochs[source] = self._new_epochs[source] = epoch

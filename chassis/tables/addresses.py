@@ -127,7 +127,8 @@ def parse_address(text: str) -> Address:
     if found is None:
         raise Unreadable("not_an_address")
     parts = found.groupdict()
-    estate, number = _parse_estate(parts["estate"]), convert_to_digits(parts.get("number", ""))
+    estate = _parse_estate(parts["estate"])
+    number = convert_to_digits(parts.get("number", ""))
     if not number and (_IS_LABEL.fullmatch(estate) or _DOORWAY.match(estate)):
         raise Unreadable("building_missing")
     kind = "号" if number and parts.get("kind") == "号" else "号楼"
@@ -162,7 +163,8 @@ def parse_flat(text: str) -> str | None:
     """
     floor = ""
     if found := _FLOOR.fullmatch(text):
-        floor, text = ("负" if found["below"] else "") + convert_to_digits(found["floor"]), found["flat"]
+        floor = ("负" if found["below"] else "") + convert_to_digits(found["floor"])
+        text = found["flat"]
     found = _FLAT.fullmatch(text)
     if found is None:
         return None
@@ -184,7 +186,9 @@ def parse_building(name: str) -> tuple[str, str]:
 def parse_doorway(name: str) -> str:
     """Return the number in the plain name of a doorway on record; empty if it has none."""
     found = _LAST_DOORWAY.search(name)
-    return convert_to_digits(found["way"] if found else name if _IS_LABEL.fullmatch(name) else "")
+    if found:
+        return convert_to_digits(found["way"])
+    return convert_to_digits(name if _IS_LABEL.fullmatch(name) else "")
 
 
 @_per_part

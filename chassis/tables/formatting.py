@@ -125,8 +125,11 @@ def _to_position(reference: str, *, otherwise: int) -> int:
 
 def read_ods(packed: ZipFile) -> dict[str, Formatting]:
     """Return the formatting of an .ods file by the names of its sheets."""
-    sheets, found = {}, Formatting()
-    styles, column_styles, first = set[str](), list[str](), 1
+    sheets = {}
+    found = Formatting()
+    styles = set[str]()
+    column_styles = list[str]()
+    first = 1
     for element in _parse(packed.read("content.xml"), "style", "table-column", "table-row", "table"):
         if element.tag == "style":
             if any(each.get("text-line-through-style", "none") != "none" for each in element):
@@ -142,7 +145,9 @@ def read_ods(packed: ZipFile) -> dict[str, Formatting]:
             first = numbers.stop
         else:
             sheets[element.get("name", "")] = found
-            found, column_styles, first = Formatting(), [], 1
+            found = Formatting()
+            column_styles = []
+            first = 1
     return sheets
 
 
@@ -151,7 +156,8 @@ def _count_columns(element: Element) -> int:
 
 
 def _find_struck_in_ods_row(row: Element, styles: set[str], column_styles: list[str]) -> list[int]:
-    positions, at = list[int](), 0
+    positions = list[int]()
+    at = 0
     for cell in row:
         inherited = row.get("default-cell-style-name") or "".join(column_styles[at : at + 1])
         used = {cell.get("style-name", inherited), *(each.get("style-name") for each in cell.iter("span"))}

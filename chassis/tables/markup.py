@@ -56,7 +56,9 @@ class Sheet:
 
 def parse_xml_sheets(text: str) -> list[Sheet]:
     """Return the visible sheets of an XML 2003 workbook."""
-    sheets, sheet, is_visible = [], Sheet(), True
+    sheets = []
+    sheet = Sheet()
+    is_visible = True
     xml = io.StringIO(_FORBIDDEN.sub("", text).lstrip())
     for element in iter_elements(xml, "Row", "Visible", "Worksheet"):
         if element.tag == "Row":
@@ -67,7 +69,8 @@ def parse_xml_sheets(text: str) -> list[Sheet]:
             sheet.name = element.get("Name", "")
             if is_visible:
                 sheets.append(sheet)
-            sheet, is_visible = Sheet(), True
+            sheet = Sheet()
+            is_visible = True
     return sheets
 
 
@@ -104,7 +107,8 @@ def parse_html_sheets(text: str) -> list[Sheet]:
     page.strip_tags(["script", "style"])
     for each in page.css("table :is(br, p, div, li, td td, td th)"):
         each.insert_before(_LINE_END)
-    sheets, number = defaultdict[int, Sheet](Sheet), 0
+    sheets = defaultdict[int, Sheet](Sheet)
+    number = 0
     for row in page.css("tr"):
         # The parser puts every row into a group of rows, and that into a table.
         sheet = sheets[row.parent.parent.mem_id]  # type: ignore[union-attr]

@@ -111,7 +111,8 @@ def _convert_rows(
 
 def _copy_merged_cells(rows: dict[int, Cells], merged: Sequence[Merged]) -> dict[int, list[int]]:
     """Copy each vertically merged cell to all of its rows, and return their positions by row."""
-    shared, last = defaultdict[int, list[int]](list), max(rows, default=0)
+    shared = defaultdict[int, list[int]](list)
+    last = max(rows, default=0)
     for top, bottom, column in merged:
         first = rows.get(top, [])
         if column >= len(first):

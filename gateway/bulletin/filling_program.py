@@ -50,7 +50,8 @@ def fill(job: Job) -> Filled:
         _check_fields(DocxTemplate(io.BytesIO(job.template)), environment, job.drafts[0].fields)
     documents = []
     for draft in job.drafts:
-        template, file = DocxTemplate(io.BytesIO(job.template)), io.BytesIO()
+        template = DocxTemplate(io.BytesIO(job.template))
+        file = io.BytesIO()
         template.render(draft.fields, environment, autoescape=True)
         template.save(file)
         documents.append(_pack(_draw_chart(_unpack(file.getvalue()), draft.chart)))

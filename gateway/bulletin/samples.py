@@ -18,7 +18,8 @@ def _results(reported: int, good: int) -> views.Results:
 
 
 def _unit_table(name: str, group: views.UnitGroup, score: str | None) -> views.UnitTable:
-    results, rank = _results(20, 19), 1 if score else None
+    results = _results(20, 19)
+    rank = 1 if score else None
     row = views.AssessedUnit(code=group, name=name, group=group, results=results, score=score, rank=rank)
     return views.UnitTable(rows=(row,), total=results)
 

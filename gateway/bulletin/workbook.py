@@ -79,7 +79,8 @@ def _list_totals(bulletin: Bulletin) -> Iterator[Table]:
 
 
 def _list_units(bulletin: Bulletin) -> Iterator[Table]:
-    units, tables = bulletin.units, wording.list_unit_tables(bulletin)
+    units = bulletin.units
+    tables = wording.list_unit_tables(bulletin)
     for name, table in tables:
         yield _tabulate_units(name, table, is_scored=bulletin.weights is not None)
     if units.villages.rows:

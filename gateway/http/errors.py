@@ -58,7 +58,8 @@ def document(
     code: str, *, detail: str = "", fields: Mapping[str, Field] | None = None, chinese: bool = True
 ) -> ProblemDocument:
     """Build the problem document for a public error code, in one language."""
-    cause, fields = CODES[code], dict(fields or {})
+    cause = CODES[code]
+    fields = dict(fields or {})
     return ProblemDocument(
         type=f"{TYPE_PREFIX}{code}",
         title=cause.title_zh if chinese else cause.title,

@@ -26,7 +26,8 @@ def _iter_segments(jpeg: bytes) -> Iterator[bytes]:
     """Yield the segments of the first picture. Phones append further pictures, videos and notes after it."""
     found = _MARKER.search(jpeg)
     while found and found[0] != _END:
-        start, end = found.start(), found.end() + int.from_bytes(jpeg[found.end() : found.end() + 2])
+        start = found.start()
+        end = found.end() + int.from_bytes(jpeg[found.end() : found.end() + 2])
         is_scan = found[0] == _SCAN
         found = _MARKER.search(jpeg, end)
         if is_scan:

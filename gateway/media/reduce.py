@@ -16,7 +16,8 @@ _MAX_SOURCE_SIDE_PX = 16_000
 
 def compute_served_size(width: int, height: int) -> tuple[int, int]:
     """Return the size at which a photo is served, in pixels."""
-    longer, shorter = max(width, height), min(width, height)
+    longer = max(width, height)
+    shorter = min(width, height)
     scale = min(1, _MAX_SOURCE_SIDE_PX / longer, max(_LONGER_SIDE_PX / longer, _SHORTER_SIDE_PX / shorter))
     return max(1, round(width * scale)), max(1, round(height * scale))
 

@@ -104,10 +104,8 @@ class MediaRenderer:
             return _build_video_rendition(self._videos.make(original, file_type, folder=folder))
         try:
             if _is_heavy(original, file_type):
-                original, file_type = (
-                    _run_in_pool(_reducing, lambda: _reduce_in_subprocess(original, file_type, folder)),
-                    PNG,
-                )
+                original = _run_in_pool(_reducing, lambda: _reduce_in_subprocess(original, file_type, folder))
+                file_type = PNG
             return _run_in_pool(_painting, lambda: _render_photo(original, file_type, folder / "shown.jpg"))
         except confined.ProgramTimeoutError as error:
             raise Unavailable("the picture took too long to process; try again") from error

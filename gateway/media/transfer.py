@@ -200,7 +200,8 @@ class Transfers:
 
     def _extend(self, transfer: Transfer, piece: bytes) -> Transfer:
         """Append one piece, and check the file's type once enough bytes have arrived."""
-        at, until = transfer.offset_bytes, transfer.offset_bytes + len(piece)
+        at = transfer.offset_bytes
+        until = transfer.offset_bytes + len(piece)
         if until > transfer.length_bytes:
             raise PayloadTooLarge("longer than the declared length", limit_bytes=transfer.length_bytes)
 

@@ -61,14 +61,13 @@ def report(sent: Form, category: CategoryView) -> str:
 
     Raises: Invalid for a place or text that cannot be used.
     """
-    form, hour = _read_fields(sent), _get_current_hour()
+    form = _read_fields(sent)
+    hour = _get_current_hour()
     if earlier := _find_earlier_number(form, hour):
         return earlier
-    command_id, text, point = (
-        _derive_command_id(form, hour),
-        _report_text(form, category),
-        _parse_position(form),
-    )
+    command_id = _derive_command_id(form, hour)
+    text = _report_text(form, category)
+    point = _parse_position(form)
     place = _find_place(form, point)
     if point is not None and place is None:
         raise Invalid("this position is not in the district")
@@ -95,14 +94,17 @@ def report_danger(sent: Form) -> str | None:
 
     Return None if the report describes no danger.
     """
-    form, hour = _read_fields(sent), _get_current_hour()
+    form = _read_fields(sent)
+    hour = _get_current_hour()
     description, address = (form[name].replace("\0", "") for name in ("description", "address_string"))
     passages = [*split_into_passages(description), *split_into_passages(address)]
     if not (found := find_dangers(passages)):
         return None
     if earlier := _find_earlier_number(form, hour):
         return earlier
-    command_id, point, caller = _derive_command_id(form, hour), None, None
+    command_id = _derive_command_id(form, hour)
+    point = None
+    caller = None
     with suppress(Invalid):
         point = _parse_position(form)
     with suppress(RemoteRefusal):

@@ -111,7 +111,8 @@ def report(form: str) -> Response:
     except Invalid, NotFound, RemoteRefusal:
         if (taken := reporting.report_danger(request.form)) is None:
             raise
-        number, notice = taken, _TAKEN_AS_DANGER.zh if errors.wants_chinese() else _TAKEN_AS_DANGER.en
+        number = taken
+        notice = _TAKEN_AS_DANGER.zh if errors.wants_chinese() else _TAKEN_AS_DANGER.en
     made = {"service_request_id": number, "service_notice": notice, "account_id": None}
     return answer(_REQUESTS, [made], form)
 

@@ -51,7 +51,8 @@ class Services:
         limit = _LIMIT.fullmatch(category.limit or "")
         if limit is None:
             return department
-        number, unit = int(limit[1]), _UNITS[limit[2]]
+        number = int(limit[1])
+        unit = _UNITS[limit[2]]
         if wants_chinese():
             return f"由{department}在{number}{unit.zh}内办理"
         return f"Handled within {number} {unit.en}{'' if number == 1 else 's'} by: {department}"

@@ -48,7 +48,8 @@ def postpone_desk_lock() -> Response:
     A locked session stays locked. If the session has a desk role and a `device`, it locks when idle from now
     on, even if it began without `lock_when_idle`.
     """
-    services, session = app_services(), caller().session
+    services = app_services()
+    session = caller().session
     if session.locks_at is not None or session.device is not None:
         session = services.sessions.postpone_lock(session, services.desk_rules.get_idle_limit(session.roles))
     return answer(_describe_lock(session))

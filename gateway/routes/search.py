@@ -114,7 +114,8 @@ class _Search:
         return (self.ask(replace(query, person_ids=tuple(likeliest))) or found).residents
 
     def _read_history(self, residents: Iterable[HistoryResident]) -> HistoryPart:
-        community, persons = self.principal.scope.get("community"), tuple(residents)
+        community = self.principal.scope.get("community")
+        persons = tuple(residents)
         if not persons or community is None or not self.principal.has(Role.CLERK):
             return HistoryPart()
         subject = HistorySubject(community=community, residents=persons)
@@ -142,7 +143,8 @@ class _Search:
     def find_orders(self) -> dict[str, Any]:
         """Find a department's orders. One that it has returned is found by its number only."""
         handled = self.ask(FindHandledCases(q=self.text, without_private=True))
-        case_ids, number = handled.case_ids if handled else (), _PART_OF_NUMBER.fullmatch(self.text)
+        case_ids = handled.case_ids if handled else ()
+        number = _PART_OF_NUMBER.fullmatch(self.text)
         if not case_ids and not number:
             return {}
         found = self.ask(
@@ -164,7 +166,8 @@ class _Search:
 
     def find_notices(self) -> dict[str, Any]:
         """Find announcements among the latest hundred, by their text and their places."""
-        found, words = self.ask(ListAnnouncements()), _WORD.findall(fold_text(self.typed))
+        found = self.ask(ListAnnouncements())
+        words = _WORD.findall(fold_text(self.typed))
         texts = (
             (each, fold_text(" ".join((each.text, *(place.zh for place in each.places)))))
             for each in (found.items if found else ())
@@ -216,7 +219,8 @@ def search(body: dict[str, Any]) -> Response:
 
 def _list_parts(current: _Search) -> Iterator[_Part]:
     """Yield the searches that the caller's roles allow and that can match the shape of the text."""
-    has, words = current.principal.has, _WORD.findall(current.text)
+    has = current.principal.has
+    words = _WORD.findall(current.text)
     may_search_register = has(*_LOCAL) or (has(*_OVERSEERS) and current.request.community is not None)
     if may_search_register and words and current.case_number is None:
         yield _Part(current.find_in_register, (SearchGroup.RESIDENTS, SearchGroup.HOMES))
@@ -225,7 +229,8 @@ def _list_parts(current: _Search) -> Iterator[_Part]:
 
 
 def _list_text_parts(current: _Search) -> Iterator[_Part]:
-    has, words = current.principal.has, _WORD.findall(current.text)
+    has = current.principal.has
+    words = _WORD.findall(current.text)
     if has(Role.HOTLINE):
         yield _Part(current.find_calls, (SearchGroup.CASES,))
         yield _Part(current.find_historical, (SearchGroup.HISTORICAL,))

@@ -80,7 +80,8 @@ def todos(query: dict[str, Any]) -> Response:
 
 def _build_queries(wanted: TodoFilter) -> list[ListTodos]:
     """Return a query for each service that has to-dos for the caller. Raises: Invalid, MalformedCursor."""
-    kinds, after = _parse_kinds(wanted.kind), _CURSORS.decode(wanted.cursor)
+    kinds = _parse_kinds(wanted.kind)
+    after = _CURSORS.decode(wanted.cursor)
     asked = [each for each in TODO_QUERIES if principal().has(*each.roles)]
     sharing = _OF_CASES if _OF_CASES.issubset(asked) else set()
     return [each(kinds=kinds, after=after, limit=wanted.limit, with_keys=each in sharing) for each in asked]

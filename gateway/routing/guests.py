@@ -39,7 +39,8 @@ def restrict_guest(http_request: Request) -> None:
     if http_request.endpoint not in ALLOWED:
         raise Forbidden("this is for people on the register; the community service centre can add you")
     if counted := _LIMITS.get(http_request.endpoint or ""):
-        allowances, sender = app_services().allowances, (principal().subject, client_address())
+        allowances = app_services().allowances
+        sender = (principal().subject, client_address())
         if allowances.is_exceeded(counted, *sender):
             raise GuestLimit
         _run_if_accepted(lambda _: allowances.count(counted, *sender))
@@ -75,7 +76,8 @@ def check_report_allowance() -> dict[str, Any]:
     if not principal().is_guest:
         return {}
     take_turn()
-    allowances, sender = app_services().allowances, (principal().subject, client_address())
+    allowances = app_services().allowances
+    sender = (principal().subject, client_address())
     is_exceeded = allowances.is_exceeded(REPORTS, *sender)
 
     def count(response: Response) -> None:

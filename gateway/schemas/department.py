@@ -41,7 +41,8 @@ class _HandedIn(Strict):
         sent = [name for name in self.CONTENT if name in read]
         if named and sent:
             raise ma.ValidationError("not_both", field_name=named[0])
-        wanted = self.NAMES if named else self.CONTENT if sent or self.needed else ()
+        content = self.CONTENT if sent or self.needed else ()
+        wanted = self.NAMES if named else content
         missing = [name for name in wanted if name not in read]
         if missing:
             raise ma.ValidationError({name: ["required"] for name in missing})

@@ -89,7 +89,8 @@ class PacedSocket(socket.socket):
     @contextmanager
     def _waiting(self) -> Iterator[None]:
         """Limit a blocking call to the remaining time budget, and deduct the time that it takes."""
-        timeout, started = self.gettimeout(), time.monotonic()
+        timeout = self.gettimeout()
+        started = time.monotonic()
         self.settimeout(self._left if timeout is None else min(timeout, self._left))
         try:
             yield

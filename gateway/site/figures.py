@@ -112,7 +112,8 @@ def _fetch_monthly_rates(today: date) -> list[tuple[date, list[tuple[FigureView,
     months = [today.replace(day=1)]
     while len(months) < _MONTHS:
         months.append((months[-1] - timedelta(days=1)).replace(day=1))
-    rpc, request_context = app_services().rpc, context(_TIMEOUT_S)
+    rpc = app_services().rpc
+    request_context = context(_TIMEOUT_S)
     found = app_services().thread_pool.map(
         lambda first: rpc.query(
             GetFigures(since=first, until=_get_next_month(first)),

@@ -139,7 +139,8 @@ def _list_upcoming_events(
 
 def _format_area(words: Words, incident: PublicIncident, codes: tuple[str, ...]) -> str:
     """Name an incident's places by community, listing grids and buildings if only part is affected."""
-    names, places = app_services().names.get() or {}, send_query(NamePlaces(codes=codes))
+    names = app_services().names.get() or {}
+    places = send_query(NamePlaces(codes=codes))
     parts = []
     for code in incident.communities:
         name = words.of(names[code]) if code in names else ""

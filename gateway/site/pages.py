@@ -129,7 +129,8 @@ def _build_template_globals(words: Words) -> dict[str, Any]:
 
 def choose_language() -> Words:
     """Return the translations for the request's language: `?lang=`, or else the browser's preference."""
-    language, district = request.args.get("lang"), app_services().district.get()
+    language = request.args.get("lang")
+    district = app_services().district.get()
     chinese = language == "zh" if language in _LANGUAGES else wants_chinese()
     return Words(chinese=chinese, centre=district.centre if district else "")
 

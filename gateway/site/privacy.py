@@ -40,7 +40,8 @@ def get_rule_key(rule: Kept) -> str:
 @page("/privacy", "privacy.html")
 def show_privacy_notice(words: Words) -> Params:
     """Show the privacy notice: who processes which data, why, for how long, and people's rights."""
-    settings, district = app_services().settings, app_services().district.get()
+    settings = app_services().settings
+    district = app_services().district.get()
     notice = Words(chinese=words.is_chinese, texts=_NOTICE.texts, centre=words.centre)
     name = words.of(Name(zh=district.name_zh, en=district.name_en)) if district else ""
     return {
@@ -57,7 +58,8 @@ def _group_by_period(notice: Words, rules: Iterable[Kept]) -> dict[str, list[str
     """Return the kinds of data under the heading of each period, the longest first."""
     kinds: dict[str, list[str]] = defaultdict(list)
     for rule in sorted(rules, key=lambda each: each.period or timedelta.max, reverse=True):
-        listed, text = kinds[_format_period(notice, rule.period)], notice.of(WORDING[get_rule_key(rule)])
+        listed = kinds[_format_period(notice, rule.period)]
+        text = notice.of(WORDING[get_rule_key(rule)])
         if text not in listed:
             listed.append(text)
     return kinds

@@ -129,7 +129,8 @@ def format_candidate(words: Words, named: Line | CandidateView) -> str:
 
 def describe_verdict(words: Words, vote: VoteView, outcome: Outcome) -> str:
     """Return who was elected, or else whether the vote passed."""
-    key = "invalid" if not outcome.valid else "passed" if outcome.passed else "rejected"
+    verdict = "passed" if outcome.passed else "rejected"
+    key = verdict if outcome.valid else "invalid"
     return describe_winners(words, vote) or words(key)
 
 
@@ -185,7 +186,8 @@ def describe_turnout_needed(words: Words, vote: VoteView) -> str | None:
 
 
 def _describe_turnout(words: Words, vote: VoteView, demand: Inequality) -> str:
-    needed, is_strict = Fraction(demand.right.times, demand.left.times), demand.op is Comparison.MORE
+    needed = Fraction(demand.right.times, demand.left.times)
+    is_strict = demand.op is Comparison.MORE
     share = words(_FRACTIONS[needed]) if needed in _FRACTIONS else str(needed)
     bar = words("above" if is_strict else "at_least", share=share)
     if demand.left.name == "P_area":

@@ -63,7 +63,8 @@ class SpeechClient:
 
     def _post(self, wav: bytes, within_s: float) -> bytes:
         """Return the body of the answer. A redirect is not followed: the operator has named one server."""
-        deadline, key = time.monotonic() + within_s, self._settings.key
+        deadline = time.monotonic() + within_s
+        key = self._settings.key
         with requests.post(
             self._settings.endpoint,
             data={"model": self._settings.model, "language": "zh", "response_format": "json"},

@@ -35,7 +35,8 @@ def decode(served: Path, *, folder: Path) -> bytes:
 def has_speech(samples: bytes) -> bool:
     """Return whether somebody speaks. For silence and noise, models invent sentences."""
     # The detector judges nothing in its first second, and a cry for help may be shorter than that.
-    detector, padded = MicroVad(), bytes(_SECOND_BYTES) + samples + bytes(_SECOND_BYTES // 2)
+    detector = MicroVad()
+    padded = bytes(_SECOND_BYTES) + samples + bytes(_SECOND_BYTES // 2)
     starts = range(0, len(padded) - _FRAME_BYTES + 1, _FRAME_BYTES)
     return any(detector.process_10ms(padded[at : at + _FRAME_BYTES]) > _LIKELY for at in starts)
 

@@ -38,7 +38,8 @@ def export_sheet(sheet: Sheet) -> bytes:
     rejected = {each.row for each in planning.fetch_changes(planned, returning, uuid4()) if each.returned}
     written = {}
     for each in tickets:
-        key, cause = normalise_ticket_number(each.number), causes.get(each.row)
+        key = normalise_ticket_number(each.number)
+        cause = causes.get(each.row)
         if cause is None and planned.matches[each.row].other_text is not None:
             cause = SheetCause.OTHER_TEXT
         if key in known and owners[key] == each.row and cause is not SheetCause.OTHER_TEXT:
@@ -74,7 +75,9 @@ def fetch_findings(found: TicketResults) -> dict[UUID, str]:
 
 def _build_cells(found: TicketResults) -> dict[str, tuple[str, ...]]:
     """Return the cells of each ticket's result and reply, by its key."""
-    labels, findings, cells = _fetch_labels(), fetch_findings(found), {}
+    labels = _fetch_labels()
+    findings = fetch_findings(found)
+    cells = {}
     get_district = cache(lambda: send_query(GetDistrict()))
     for ticket in found.items:
         record, result = found.replies[ticket.case_id], findings[ticket.case_id]

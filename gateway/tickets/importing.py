@@ -355,7 +355,9 @@ def import_history(sheet: Sheet, *, key: UUID, import_id: UUID, start: int, dry_
     if dry_run or not sheet.match.is_settled:
         return report(new=len(cases))
     _save_columns(sheet, SheetKind.HISTORY, key)
-    at, new, until = start, 0, time.monotonic() + _WITHIN_S
+    at = start
+    new = 0
+    until = time.monotonic() + _WITHIN_S
     while at < len(cases) and time.monotonic() < until:
         part = tuple(map(with_codes, cases[at : at + _BATCH_SIZE]))
         adding = AddHistory(command_id=derived_id(key, f"part {at}"), import_id=import_id, cases=part)

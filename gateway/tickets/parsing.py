@@ -77,7 +77,8 @@ class _FaultyRowError(Exception):
 
 def read_history(lines: Iterable[Line], find: _Finder) -> tuple[list[HistoricalCase], list[SheetFault]]:
     """Return the historical cases, and the faults of the other lines, such as a repeated number."""
-    found, faults = dict[str, HistoricalCase](), []
+    found = dict[str, HistoricalCase]()
+    faults = []
     for line in lines:
         try:
             key = _read_key(line, found)
@@ -218,7 +219,8 @@ def _read_urgency(line: Line) -> str:
 
 def remove_caller(text: str, line: Line) -> str:
     """Remove the caller's name, and all phone and identity numbers, from a text of a line."""
-    text, name = _CONTROL.sub("", text), normalise_name(line.text("name") or "")
+    text = _CONTROL.sub("", text)
+    name = normalise_name(line.text("name") or "")
     # "市民" and "匿名" stand in this column for no name.
     if len(name) > 1 and name not in {"市民", "匿名", "居民", "群众", "保密", "先生", "女士"}:
         text = text.replace(name, MASK)

@@ -73,7 +73,8 @@ def list_entries(
     """Return the plan's entries, giving each danger whatever the file says of its place."""
     entries = []
     for each in plan.entries:
-        ticket, danger = tickets[each.row]._replace(number=each.number), dangers.get(each.row)
+        ticket = tickets[each.row]._replace(number=each.number)
+        danger = dangers.get(each.row)
         if danger and each.owner is not None and not ticket.address and _is_unplaced(ticket, placing):
             ticket = ticket._replace(address=tickets[each.owner].address, place=tickets[each.owner].place)
         if danger and ticket.place and placing.names.read_cell(ticket.place) is None:

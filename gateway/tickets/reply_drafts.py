@@ -26,7 +26,8 @@ from gateway.tickets.exporting import fetch_findings
 def list_drafts(case_id: UUID | None, day: date) -> ReplyDrafts:
     """Return the reply of one case's ticket, or else the most urgent replies that await confirmation."""
     found = send_query(FindTicketResults(case_id=case_id, awaiting_reply=case_id is None))
-    district, findings = send_query(GetDistrict()), fetch_findings(found)
+    district = send_query(GetDistrict())
+    findings = fetch_findings(found)
 
     def draft(ticket: TicketCase) -> ReplyDraft:
         record, finding = found.replies[ticket.case_id], findings[ticket.case_id]

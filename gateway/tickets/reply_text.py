@@ -133,7 +133,8 @@ def _list_closing_lines(district: DistrictView) -> tuple[str, str]:
 
 
 def _extract_finding(text: str, district: DistrictView) -> str:
-    frame, lines = district.reply_frame, (each.strip() for each in text.splitlines())
+    frame = district.reply_frame
+    lines = (each.strip() for each in text.splitlines())
     own = "\n".join(each for each in lines if each != frame.greeting and not _DATE.fullmatch(each))
     if frame.found in own:
         return own.partition(frame.found)[2]

@@ -276,7 +276,8 @@ def _check_broker_users(servers: Servers) -> Finding:
 
 def check_broker_listener(cell: Cell) -> Finding:
     """Check that departments on other machines can connect."""
-    about, listener = "broker TLS", broker_tls.read_listener(os.environ)
+    about = "broker TLS"
+    listener = broker_tls.read_listener(os.environ)
     if listener is None:
         return Finding(GOOD, about, "off; ./qiaotou department open admits departments on other machines")
     command = "./qiaotou department open" + (" --certificate FILE --key FILE" if listener.supplied else "")
@@ -291,7 +292,8 @@ def check_broker_listener(cell: Cell) -> Finding:
 def check_delivery(cell: Cell, servers: Servers) -> Finding:
     """Check that codes and invitations can be sent, and whether recent ones were."""
     environ = _read_process_environment(cell, "registry")
-    about, settings = "messages to people", read_settings(environ)
+    about = "messages to people"
+    settings = read_settings(environ)
     missing = [
         name for name, given in (("text messages", settings.sms), ("e-mail", settings.email)) if not given
     ]
@@ -328,7 +330,8 @@ def check_delivery(cell: Cell, servers: Servers) -> Finding:
 
 def check_identity_provider(environ: Mapping[str, str]) -> Finding:
     """Check that the identity provider configured in `environ`, if any, responds."""
-    about, settings = "identity provider", read_provider(environ)
+    about = "identity provider"
+    settings = read_provider(environ)
     if settings is None:
         return Finding(GOOD, about, "not set up: staff sign in with passwords")
     if problem := IdentityProvider(settings).problem():

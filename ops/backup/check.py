@@ -107,7 +107,8 @@ def _delete(folder: Path) -> None:
 
 def _inspect(copy: Cell, live: Cell, backup: Download) -> Checked:
     """Count a restored copy's contents. Raises: OperatorError if it lacks live files."""
-    postgres, servers = PostgresServer(copy), Servers(copy)
+    postgres = PostgresServer(copy)
+    servers = Servers(copy)
     running = RunningProgram(postgres.prepare(), copy.logs / "postgres.log")
     try:
         postgres.wait(running.check)

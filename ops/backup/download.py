@@ -54,7 +54,8 @@ def download_backup(
 
 
 def _check_room(folder: Path, size_bytes: int) -> None:
-    needed, free = size_bytes * (1 + _SPARE_SHARE) + _SPARE_BYTES, shutil.disk_usage(folder).free
+    needed = size_bytes * (1 + _SPARE_SHARE) + _SPARE_BYTES
+    free = shutil.disk_usage(folder).free
     if free < needed:
         raise OperatorError(
             f"The backup needs {needed / 1e9:.1f} GB, and {folder} has {free / 1e9:.1f} GB free. Name a "

@@ -91,7 +91,8 @@ def _inherit_s3_access(connection: Connection) -> S3Access | None:
 
 def _create_places(cell: Cell, connection: Connection) -> None:
     """Create the repository's folder and the key place; they must be separate and outside the cell."""
-    repository, key_place = connection.open_repository(), connection.key_place
+    repository = connection.open_repository()
+    key_place = connection.key_place
     if places.is_overlapping(repository.place, key_place):
         raise OperatorError(_SAME_PLACE_ERROR)
     for each in (repository.place, key_place):

@@ -100,7 +100,8 @@ class Backup:
             cluster.copy(self._postgres, folder / manifest.CLUSTER)
 
     def _write_rest(self, folder: Path, keys_file: Path, *, began_at: datetime) -> Manifest:
-        stage, ended_at = self._display.stage, self._read_time()
+        stage = self._display.stage
+        ended_at = self._read_time()
         if DepartmentList(self._cell).path.exists():
             archive.write(folder / manifest.ROSTER, DepartmentList(self._cell).path.read_bytes())
         archive.write(folder / cell_file.NAME, settings.encode_for_backup(self._cell))

@@ -32,7 +32,8 @@ _FULL = (
 def back_up(cell: Cell, display: Display) -> None:
     """Add a backup of the running cell to its repository, and record the outcome. Raises: OperatorError."""
     cell.refuse_if_trial("makes no backups")
-    backup, failure = Backup(cell, display), backup_schedule.get_failure_file(cell)
+    backup = Backup(cell, display)
+    failure = backup_schedule.get_failure_file(cell)
     try:
         _back_up(cell, backup, display)
     except Exception as error:

@@ -23,7 +23,8 @@ def check(folder: Path, kept: tuple[str, ...]) -> None:
 
     Exits with 1 if an entry was changed, removed, added or moved.
     """
-    cell, display = require_cell(folder), Display()
+    cell = require_cell(folder)
+    display = Display()
     with psycopg.connect(Servers(cell).databases.url("registry"), connect_timeout=10) as connection:
         found = list(audit.read(connection))
         heads = audit.read_logged_heads(connection, cell.logs)

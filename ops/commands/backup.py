@@ -96,10 +96,12 @@ def setup(
     REPOSITORY is /FOLDER, sftp://USER@HOST:PORT/FOLDER or s3:https://HOST/BUCKET. For S3, set
     AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for this command; --take-over finds them with the keys.
     """
-    cell, display = require_cell(folder), Display()
+    cell = require_cell(folder)
+    display = Display()
     cell.refuse_if_trial("makes no backups")
     find_server(cell)
-    supervisor, is_container = Supervisor(cell), settings.is_in_container()
+    supervisor = Supervisor(cell)
+    is_container = settings.is_in_container()
     if not is_container and backup_schedule.NAME not in supervisor.processes():
         upgrade = f"./qiaotou upgrade{format_cell_option(folder)}"
         step = upgrade if supervisor.is_running() else format_up_command(folder)
@@ -167,7 +169,8 @@ def list_(folder: Path, keys: str | None, repository: str | None, ssh_key: Path 
 @click.pass_obj
 def check_(folder: Path, scratch: Path | None) -> None:
     """Restore the latest backup into a scratch cell, check it, and delete that cell."""
-    cell, display = require_cell(folder), Display()
+    cell = require_cell(folder)
+    display = Display()
     found = check(cell, display, scratch=scratch or cell.folder)
     display.print(
         f"The backup of {found.snapshot} can be restored.\nCases: {found.cases}. Names: {found.names}. "

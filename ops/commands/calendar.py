@@ -123,7 +123,8 @@ def _print_year(year: Year) -> None:
 
 
 def _format_month(year: Year, month: int) -> tuple[str, ...]:
-    calendar, days = Calendar.of([year]), list(_iter_days_of_month(year.year, month))
+    calendar = Calendar.of([year])
+    days = list(_iter_days_of_month(year.year, month))
     return (
         f"{days[0]:%b}",
         "".join(_SIGNS[calendar.is_working_day(day), is_weekend(day)] for day in days),

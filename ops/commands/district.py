@@ -33,7 +33,8 @@ def build_name_command(code: str, name_zh: str, name_en: str = "") -> NameDistri
 @click.option("--name-en", default="", help="Its name in English, by default the Chinese one.")
 def district(folder: Path, code: str, name: str, name_en: str) -> None:
     """Name the district of a running production cell."""
-    command, cell = build_name_command(code, name, name_en), require_cell(folder)
+    command = build_name_command(code, name, name_en)
+    cell = require_cell(folder)
     if cell.mode != PRODUCTION:
         raise OperatorError("A demo consists of invented places. Prepare a district with ./qiaotou init.")
     named = DistrictAdmin(Servers(cell).databases).name(command)

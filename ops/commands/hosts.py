@@ -28,7 +28,8 @@ def commands() -> None:
 @_address_option
 def share(folder: Path, shared: Path, address: str) -> None:
     """Move the cell's uploads, keys and settings to the folder SHARED, so that other hosts can join."""
-    cell, display = require_cell(folder), Display()
+    cell = require_cell(folder)
+    display = Display()
     with cell.locked("cell"), display.stage("Moving uploads, keys and settings"):
         hosts.share(cell, shared, address)
     display.print(f"Back them up from {shared} from now on.")

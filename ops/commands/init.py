@@ -57,7 +57,8 @@ def init(
 ) -> None:
     """Prepare a production cell: its district, its first administrator, its keys, and a copy of the keys."""
     interrupt_on_sigterm()
-    cell, display = Cell(folder), Display()
+    cell = Cell(folder)
+    display = Display()
     cell.refuse_if_trial("cannot become a district's cell")
     keys_file = keys_file or Path(
         _prompt("File for the copy of the keys, in another place 密钥副本的路径", "--keys FILE")

@@ -19,7 +19,8 @@ def processes(folder: Path, counts: tuple[str, ...]) -> None:
 
     A running cell starts and stops them at once. The numbers are kept for later starts and upgrades.
     """
-    cell, display = require_cell(folder), Display()
+    cell = require_cell(folder)
+    display = Display()
     wanted = read_counts(counts, services=SERVICES)
     if wanted:
         with cell.locked("cell"):

@@ -75,7 +75,8 @@ def import_(
 ) -> None:
     """Add and change what FILE contains: all of its rows, or none. Other items stay as they are."""
     on = None if first_day is None else first_day.date()
-    content, system = path.read_bytes(), Coordinates(coordinates)
+    content = path.read_bytes()
+    system = Coordinates(coordinates)
     if not (meridian or leave_unmatched or allow_far):
         table = LoadReference(command_id=uuid7(), content=content, on=on, coordinates=system, choice=choice)
         done = admin.load(table, dry_run=dry_run)

@@ -77,7 +77,8 @@ def restore(
     the full copy that a release up to 0.5.0 wrote into that folder.
     """
     interrupt_on_sigterm(hangup=True)
-    cell, display = Cell(folder), Display()
+    cell = Cell(folder)
+    display = Display()
     if after_database or (out is None and keys and Path(keys).is_file()):
         if is_live is False:
             raise OperatorError(
@@ -160,7 +161,8 @@ class _Restoration:
 
     def run_from(self, connection: Connection, *, when: str | None, scratch: Path, source: list[str]) -> None:
         """Restore a backup of a repository. A live cell then continues that repository's backups."""
-        cell, original = self._cell, local.find_cell(connection)
+        cell = self._cell
+        original = local.find_cell(connection)
         check_outside_data_folders(cell, scratch)
         with download_backup(
             cell, connection, self._display, when=when, scratch=scratch, is_trial=self._is_trial

@@ -23,7 +23,8 @@ from ops.runtime.supervision import Supervisor
 @click.option("--json", "as_json", is_flag=True, help="Print one JSON object.")
 def status(folder: Path, *, as_json: bool) -> None:
     """Show the state of each component, and the alerts; exit with 1 unless all components are healthy."""
-    cell, display = require_cell(folder), Display(quiet=as_json)
+    cell = require_cell(folder)
+    display = Display(quiet=as_json)
     found = list_components(cell)
     healthy = all(each.state == OK for each in found)
     display.print_components(found)

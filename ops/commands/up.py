@@ -66,7 +66,8 @@ def up(
     prometheus: bool | None,
 ) -> None:
     """Start the cell, and stop it on Ctrl-C."""
-    cell, display = Cell(folder), Display()
+    cell = Cell(folder)
+    display = Display()
     interrupt_on_sigterm()
     with cell.locked("cell"):
         is_asked = context.get_parameter_source("mode") is not ParameterSource.DEFAULT
@@ -190,7 +191,8 @@ def _show_summary(cell: Cell, display: Display, *, lan: bool) -> None:
 
 
 def _show_next_steps(cell: Cell, display: Display, found: list[Component]) -> None:
-    api, this_cell = get_api_url(cell), format_cell_option(cell.folder)
+    api = get_api_url(cell)
+    this_cell = format_cell_option(cell.folder)
     failing = [each.name for each in found if each.state != OK]
     if failing:
         display.error(f"Not healthy: {', '.join(failing)}. Run ./qiaotou doctor{this_cell} for details.")

@@ -143,7 +143,8 @@ def _advance_cursor(connection: psycopg.Connection, each: Parked) -> None:
     Raises: OperatorError if an earlier event of the aggregate is still missing.
     """
     row = connection.execute(_CURSOR, (each.source, each.aggregate)).fetchone()
-    at, sequence = (int(row[0]) if row else 0), each.sequence or 0
+    at = int(row[0]) if row else 0
+    sequence = each.sequence or 0
     if sequence > at + 1:
         raise OperatorError(
             f"{each.key} has number {sequence}, but number {at + 1} is still missing. Settle that one first."

@@ -73,6 +73,7 @@ class UnhandledMessages:
 
 def open_unhandled_messages(cell: Cell) -> UnhandledMessages:
     """Return the unhandled messages of a cell, including those of removed departments."""
-    servers, roster = Servers(cell), DepartmentList(cell)
+    servers = Servers(cell)
+    roster = DepartmentList(cell)
     departments = (*roster.codes(), *roster.read_amendments().removed)
     return UnhandledMessages(databases=servers.databases, broker=servers.broker, departments=departments)

@@ -48,7 +48,8 @@ def _format_heading(found: list[Parked], now: datetime) -> str:
 def _format_group(group: MessageGroup, now: datetime) -> list[str]:
     each = group.first
     age = format_duration(now - each.parked_at)
-    sign = "[green]✓[/green]" if not each.is_open else "[red]●[/red]" if each.holds else "[yellow]●[/yellow]"
+    open_sign = "[red]●[/red]" if each.holds else "[yellow]●[/yellow]"
+    sign = open_sign if each.is_open else "[green]✓[/green]"
     number = f" #{each.sequence}" if each.sequence else ""
     about = f"{each.type or 'unreadable message'}{number}"
     of = f" of {each.aggregate}" if each.aggregate else ""

@@ -36,7 +36,9 @@ def record_now(cell: Cell) -> None:
     """Bring the record of a running cell up to date before its data are deleted, if they can be read."""
     if not Supervisor(cell).is_running() or period_keys.read_if_exists(cell) is None:
         return
-    servers, context, at = Servers(cell), Context.for_system(), datetime.now(UTC)
+    servers = Servers(cell)
+    context = Context.for_system()
+    at = datetime.now(UTC)
     # Damaged databases are a reason to restore. The record then ends earlier, and the restore says when.
     with (
         suppress(DBAPIError, psycopg.Error),

@@ -154,7 +154,8 @@ class Restore:
                 known_until=found.began_at,
                 ballots=ballots,
             )
-            uploads, folder = list_upload_files(servers), self._cell.media
+            uploads = list_upload_files(servers)
+            folder = self._cell.media
             if live_media is not None:
                 media.match(folder, {path for each in uploads for path in each}, source=live_media)
             missing = sum(any(not (folder / path).is_file() for path in each) for each in uploads)

@@ -19,7 +19,8 @@ def get_path(cell: Cell) -> Path:
 
 def ensure_file(cell: Cell) -> Path:
     """Return the key file's path, creating it on first use. Raises: LostSecretsError if it was lost."""
-    path, was_made = get_path(cell), cell.shared / "period-keys-made"
+    path = get_path(cell)
+    was_made = cell.shared / "period-keys-made"
     with cell.locked("period-keys"):
         if not path.exists():
             if was_made.exists():

@@ -47,7 +47,8 @@ def restart_broker(cell: Cell, display: Display) -> None:
 
     Raises: OperatorError.
     """
-    supervisor, servers = Supervisor(cell), Servers(cell)
+    supervisor = Supervisor(cell)
+    servers = Servers(cell)
     if servers.rabbitmq is not None:
         with display.stage("Stopping RabbitMQ"):
             changed = supervisor.reconfigure(build_programs(cell, servers, supervisor))

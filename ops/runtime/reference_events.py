@@ -27,11 +27,13 @@ def wait_for_reference_data(databases: Databases, *, seconds: float) -> None:
     Raises: OperatorError after `seconds` without progress.
     """
     urls = {service: databases.url(service) for service in SERVICES}
-    before, until = count_missing(urls), time.monotonic() + seconds
+    before = count_missing(urls)
+    until = time.monotonic() + seconds
     while any(before.values()):
         time.sleep(_PAUSE_S)
         if (behind := count_missing(urls)) != before:
-            before, until = behind, time.monotonic() + seconds
+            before = behind
+            until = time.monotonic() + seconds
         elif time.monotonic() > until:
             late = ", ".join(f"{service} misses {number}" for service, number in behind.items() if number)
             raise OperatorError(f"Reference data have not reached every service yet: {late}. Try again.")

@@ -125,7 +125,8 @@ def _build_component(
         described = process.description if process else ""
         return Component(name=name, state=STOPPED, address=address, detail=described)
     healthy, detail = _run_probe(probe)
-    state = OK if healthy else STARTING if process.statename == "STARTING" else FAILING
+    unhealthy_state = STARTING if process.statename == "STARTING" else FAILING
+    state = OK if healthy else unhealthy_state
     return Component(
         name=name, state=state, address=address, pid=process.pid, since=process.start, detail=detail
     )

@@ -23,7 +23,8 @@ def is_service() -> bool:
 
 def record_start(cell: Cell) -> str | None:
     """Record who starts the cell now; return a warning if somebody does by hand what systemd did before."""
-    before, record = find_unit(cell.folder), cell.folder / _RECORD
+    before = find_unit(cell.folder)
+    record = cell.folder / _RECORD
     if unit := os.environ.get(VARIABLE, "").removesuffix(".service"):
         record.write_text(unit, encoding="utf-8")
         return None

@@ -162,7 +162,8 @@ def _read_bind(text: str) -> tuple[str, int]:
     advice = f"The broker cannot listen on {text}. Give a port from 1024, such as 5671 or 10.0.0.5:5671."
     try:
         parts = urlsplit(f"//{text}" if ":" in text else f"//0.0.0.0:{text}")
-        interface, port = ipaddress.ip_address(parts.hostname or ""), parts.port or 0
+        interface = ipaddress.ip_address(parts.hostname or "")
+        port = parts.port or 0
     except ValueError as error:
         raise OperatorError(advice) from error
     if port < _FIRST_UNPRIVILEGED_PORT:
@@ -179,7 +180,8 @@ def _read_public_address(values: Mapping[str, str]) -> tuple[str, int | None]:
     broker_url = values.get(DEPARTMENTS_BROKER)
     try:
         parts = urlsplit(broker_url or values.get(PUBLIC_URL, ""))
-        host, port = (parts.hostname or "").encode("idna").decode(), parts.port
+        host = (parts.hostname or "").encode("idna").decode()
+        port = parts.port
     except ValueError as error:
         raise OperatorError(advice) from error
     if not host or (broker_url and (parts.scheme != "amqps" or parts.path.strip("/"))):

@@ -40,7 +40,8 @@ class ExternalBroker:
 
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell; with several nodes, one for each."""
-        login, vhost = f"{user}:{self._get_password(user)}", self._cell.name
+        login = f"{user}:{self._get_password(user)}"
+        vhost = self._cell.name
         return ";".join(
             f"{node.scheme}://{login}@{node.netloc.rpartition('@')[2]}/{vhost}" for node in self._nodes
         )

@@ -17,7 +17,8 @@ def relocate(folder: Path, home: str) -> None:
         after = _DATA_DIR.sub(lambda match: match[1] + home.encode() + match[2], before)
         if after == before:
             continue
-        new, status = path.with_suffix(".new"), path.stat()
+        new = path.with_suffix(".new")
+        status = path.stat()
         with new.open("wb", buffering=0) as file:
             file.write(after)
             os.fsync(file.fileno())

@@ -94,7 +94,8 @@ class RabbitNode:
 
     def url(self, user: str) -> str:
         """Return the URL of a broker user of the cell."""
-        password, port = self._cell.secrets.ensure(f"broker:{user}"), self._cell.ports["amqp"]
+        password = self._cell.secrets.ensure(f"broker:{user}")
+        port = self._cell.ports["amqp"]
         return f"amqp://{user}:{password}@{LOOPBACK}:{port}/{self._cell.name}"
 
     def prepare(self) -> tuple[Program, Program]:
@@ -116,7 +117,8 @@ class RabbitNode:
         unfinished.write_text(json.dumps([str(self._programs.script), self._programs.search_path]))
         unfinished.replace(self._last_start)
         self._write(".erlang.cookie", self._cell.secrets.ensure("erlang cookie"), mode=0o400)
-        plugins, configuration = f"[{','.join(self._plugins)}].\n", self._format_configuration()
+        plugins = f"[{','.join(self._plugins)}].\n"
+        configuration = self._format_configuration()
         configuration += self._prepare_tls()
         self._write("enabled_plugins", plugins)
         self._write("rabbitmq-env.conf", "")

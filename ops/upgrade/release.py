@@ -40,7 +40,8 @@ def show_plan(cell: Cell, display: Display) -> None:
 
 def upgrade(cell: Cell, display: Display) -> None:
     """Bring a running cell to the current code. Raises: OperatorError; it is safe to run again."""
-    supervisor, servers = Supervisor(cell), Servers(cell)
+    supervisor = Supervisor(cell)
+    servers = Servers(cell)
     if not supervisor.is_running():
         raise OperatorError("The cell is not running: ./qiaotou up starts it with the new code.")
     has_migrations = any(servers.databases.list_pending(service) for service in DATABASES)

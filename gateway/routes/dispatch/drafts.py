@@ -89,7 +89,8 @@ routes.query("/department/approvers", drafts.GetApprovers, HANDLERS)
 )
 def set_approvers(body: dict[str, Any]) -> Response:
     """Choose who approves your unit's answers. Once there are approvers, only they may change this."""
-    command, accounts = command_id(principal().subject), tuple(body["accounts"])
+    command = command_id(principal().subject)
+    accounts = tuple(body["accounts"])
     if not set(accounts) <= {each.account_id for each in send_query(ListHandlers()).items}:
         raise Invalid("choose somebody who works in your department today", field="accounts")
     return answer(send_command(drafts.SetApprovers(command_id=command, accounts=accounts)))

@@ -89,7 +89,8 @@ def _declare_step(
     """Declare the route of an officer's step, which first submits any statement or result in the body."""
 
     def view(body: dict[str, Any], order_id: UUID) -> Response:
-        command, version = command_id(principal().subject), expected_version()
+        command = command_id(principal().subject)
+        version = expected_version()
         named = hand_in(body, order_id, derived_id(command, "hand in"))
         params = {name: value for name, value in body.items() if name in message.__struct_fields__}
         params |= {**named, "command_id": command, "order_id": order_id, "expected_version": version}

@@ -80,7 +80,8 @@ def supervise_case(body: dict[str, Any], case_id: UUID) -> Response:
 
     The guidance centre is responsible for the case until a department gets the order.
     """
-    command, case = command_id(principal().subject), send_query(GetCase(case_id=case_id))
+    command = command_id(principal().subject)
+    case = send_query(GetCase(case_id=case_id))
     if case.state in SETTLED_CASE_STATES:
         raise IllegalTransition(case.state, "supervise")
     fields: dict[str, Any] = body | {
@@ -144,7 +145,8 @@ def assign_order(body: dict[str, Any], order_id: UUID) -> Response:
     If you name neither, the part is assigned to nobody. The colleague gets a message. Every officer of the
     department can still act on the order.
     """
-    command, to = command_id(principal().subject), body.get("assignee")
+    command = command_id(principal().subject)
+    to = body.get("assignee")
     if to is not None and all(each.account_id != to for each in send_query(ListHandlers()).items):
         raise Invalid("choose somebody who works in your department today", field="assignee")
     return answer(send_command(steering.AssignOrder(command_id=command, order_id=order_id, **body)))

@@ -166,7 +166,8 @@ def task_media(task_id: UUID, media_id: UUID) -> Response:
 )
 def start_task_canvass(body: dict[str, Any], task_id: UUID) -> Response:
     """Start the door-to-door check that a task asks for. The task's counts come from its latest check."""
-    task, key = send_query(GetOwnTask(task_id=task_id)), command_id(principal().subject)
+    task = send_query(GetOwnTask(task_id=task_id))
+    key = command_id(principal().subject)
     request = _require_request_in_force(task, TaskKind.CHECK)
     if task.done_at:
         raise Conflict("this task is reported as done; reopen it if that is wrong")
@@ -198,7 +199,8 @@ def release_task_names(body: dict[str, Any], task_id: UUID) -> Response:
 
     The release is logged, and everybody on the list can see the log entry.
     """
-    task, key = send_query(GetOwnTask(task_id=task_id)), command_id(principal().subject)
+    task = send_query(GetOwnTask(task_id=task_id))
+    key = command_id(principal().subject)
     request = _require_request_in_force(task, TaskKind.LIST)
     if not request.wants_names:
         raise Conflict("this task does not ask for that; reload the page to see what it needs")

@@ -51,7 +51,8 @@ _DECIDED = ("valid", "passed", "decided_by")
 def _build_csv_row(vote: Row) -> Row:
     """Return a vote as a CSV row, with unpublished data left empty."""
     totals: dict[str, Any] = vote["totals"] or {}
-    options, outcome = totals.get("options", {}), vote["outcome"] or {}
+    options = totals.get("options", {})
+    outcome = vote["outcome"] or {}
     return (
         vote
         | {name: totals.get(name) for name in _COUNTED}

@@ -34,7 +34,8 @@ def list_public_incidents(query: dict[str, Any]) -> Response:
 
     While many people ask, the answer can be ten seconds old.
     """
-    place, grids = query.get("place"), app_services().places.get() or {}
+    place = query.get("place")
+    grids = app_services().places.get() or {}
     if place not in grids and place not in grids.values():
         return answer(_share(ListPublicIncidents(place=place)))
     # Home pages ask for hundreds of grids, and the district's list answers them all.

@@ -51,7 +51,8 @@ def bulk(body: dict[str, Any]) -> Response:
     The answer is 200 with a status and a receipt or a problem for each case. If one of them is `unavailable`
     or `unknown_outcome`, send the same request again: no step is carried out twice.
     """
-    key, message = command_id(principal().subject), COMMANDS[body["step"]]
+    key = command_id(principal().subject)
+    message = COMMANDS[body["step"]]
     commands = [
         message(command_id=derived_id(key, f"item {index}"), **item)
         for index, item in enumerate(body["items"])

@@ -71,7 +71,8 @@ def find_calls(body: dict[str, Any]) -> Response:
 )
 def find_progress(body: dict[str, Any]) -> Response:
     """Find the state, department and due time of any case that is not confidential, by its whole number."""
-    found, known = send_query(FindProgress(**body)), app_services().names.get() or {}
+    found = send_query(FindProgress(**body))
+    known = app_services().names.get() or {}
     lead = found.case.lead if found.case else None
     return answer(msgspec.structs.replace(found, names={lead: known[lead]} if lead and lead in known else {}))
 

@@ -128,7 +128,8 @@ def import_city_tickets(form: dict[str, Any]) -> Response:
     A ticket that the city has sent back goes on with the city's reason and deadline, once for each return.
     The tickets can also be sent as JSON, with the same rules and report.
     """
-    key, grids = command_id(principal().subject), pop_json(form, "grids", dict[str, str])
+    key = command_id(principal().subject)
+    grids = pop_json(form, "grids", dict[str, str])
     if request.is_json:
         body = read_json(request, _RECORDS())
         return answer(
@@ -242,5 +243,6 @@ def find_history(body: dict[str, Any]) -> Response:
 
 
 def _read_sheet(form: dict[str, Any], kind: SheetKind) -> sheet.Sheet:
-    content, choice = get_only_file(request).stream.read(), pop_choice(form)
+    content = get_only_file(request).stream.read()
+    choice = pop_choice(form)
     return sheet.read(content, kind, choice, remembered=send_query(GetColumns(kind=kind)).columns)

@@ -30,7 +30,8 @@ _WINDOW_OR_HOME = only(Role.CLERK, Role.RESIDENT)
 
 def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
     """Check that the caller may apply for the applicant, and look up the place. Raises: Refusal."""
-    caller, has_place = principal(), application.get("household") or application.get("grid")
+    caller = principal()
+    has_place = application.get("household") or application.get("grid")
     if not caller.has(Role.RESIDENT) or (caller.has(Role.CLERK) and has_place):
         name_persons([application["applicant"]])
         return locate_report(application)

@@ -96,7 +96,8 @@ def invite_account(body: dict[str, Any]) -> Response:
     A repeat with the same key returns the same account with a new invitation, which replaces the earlier
     invitation.
     """
-    command, email = command_id(principal().subject), body.pop("email", None)
+    command = command_id(principal().subject)
+    email = body.pop("email", None)
     account = send_command(
         InviteAccount(command_id=command, account_id=derived_id(command, "account"), **body)
     )

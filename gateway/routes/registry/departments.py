@@ -50,7 +50,8 @@ routes.command(
 @routes.view("GET", "/departments", OPERATOR, answer=DepartmentUses)
 def department_uses() -> Response:
     """Return the departments, including removed ones, with the categories and open orders that name them."""
-    found, orders = send_query(ListDepartmentUses()), send_query(CountDepartmentOrders()).departments
+    found = send_query(ListDepartmentUses())
+    orders = send_query(CountDepartmentOrders()).departments
     items = (replace(each, open_orders=orders.get(each.department.code, 0)) for each in found.items)
     return answer(replace(found, items=tuple(items)))
 
@@ -63,7 +64,8 @@ def remove_department(code: str) -> Response:
 
     Its past work is kept, and its software's token is revoked.
     """
-    command, code = command_id(principal().subject), check_path_code(code)
+    command = command_id(principal().subject)
+    code = check_path_code(code)
     orders = send_query(CountDepartmentOrders()).departments.get(code, 0)
     removed = send_command(RemoveDepartment(command_id=command, code=code, open_orders=orders))
     app_services().sessions.revoke_at(code)

@@ -59,5 +59,6 @@ def emblem() -> Response:
 )
 def set_emblem(form: dict[str, object]) -> Response:  # noqa: ARG001 - it has nothing but the file
     """Give the district an emblem, sent as the part `file`: a PNG of at most 512 by 512 pixels and 512 KB."""
-    command, content = command_id(principal().subject), get_only_file(request).stream.read(EMBLEM_BYTES + 1)
+    command = command_id(principal().subject)
+    content = get_only_file(request).stream.read(EMBLEM_BYTES + 1)
     return answer(send_command(SetEmblem(command_id=command, content=content)))

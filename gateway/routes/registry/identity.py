@@ -100,7 +100,8 @@ def accept_from_provider(body: dict[str, Any]) -> Response:
     After `link_needed`, which names the `identity`, repeat it with the `login` and `password` of the account
     or the token of its `invitation`.
     """
-    provider, ticket = _require_provider(), _read_ticket(body["state"])
+    provider = _require_provider()
+    ticket = _read_ticket(body["state"])
     with record_sign_in(SignInMethod.PROVIDER, login=body.get("login"), device=body["device"]) as attempt:
         identity = _identify(provider, ticket, body["authorization_code"])
         query = SignInByProvider(

@@ -118,7 +118,8 @@ def start_reference_job(form: dict[str, Any]) -> Response:
     With `dry_run` nothing is changed, and the job lists what would change. docs/operator/imports.md
     describes the columns.
     """
-    command, content = command_id(principal().subject), get_only_file(request).stream.read()
+    command = command_id(principal().subject)
+    content = get_only_file(request).stream.read()
     job_id = derived_id(command, "reference job")
     form["choice"] = pop_choice(form)
     form["categories"] = pop_json(form, "categories", CategoryChoices)
@@ -176,7 +177,8 @@ def load_year(form: dict[str, Any]) -> Response:
     It is the State Council's notice as text, web page or Word file, or a table with the columns `date` and
     `works`. A file with only some holidays changes only those. With `dry_run` nothing is published.
     """
-    command, content = command_id(principal().subject), get_only_file(request).stream.read()
+    command = command_id(principal().subject)
+    content = get_only_file(request).stream.read()
     if form["dry_run"]:
         return answer(send_query(CheckYear(content=content)))
     return answer(send_command(reference.LoadYear(command_id=command, content=content)))

@@ -162,7 +162,8 @@ def diary_file(query: dict[str, Any]) -> Response:
     Above 10,000 entries, set a later `since`.
     """
     cell = partial(spreadsheet.format_cell, plain_codes=query.pop("plain_codes"))
-    file, cursor = io.StringIO(), None
+    file = io.StringIO()
+    cursor = None
     table = csv.writer(file)
     table.writerow(_HEADING)
     for _ in range(_MAX_PAGES):
