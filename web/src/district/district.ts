@@ -8,8 +8,8 @@ import { centreName } from '../words/words'
 export const district = shallowRef<DistrictView | null>(null)
 
 /**
- * No service reads this switch: closed routes would break programs, and could strand a vote or a watch halfway.
  * Return whether the district uses an optional part, and so can start matters in it. For its lists, see `openParts.ts`.
+ * No service reads this switch: closed routes would break programs, and could strand a vote or a watch halfway.
  */
 export const usesPart = (part: OptionalPart): boolean => !district.value?.unused_parts?.includes(part)
 
