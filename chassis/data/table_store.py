@@ -120,9 +120,15 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
         cls, connection: Connection, other: type[TableStore[K, W]], keys: Collection[K]
     ) -> tuple[dict[K, V], dict[K, W]]:
         """Load the values for `keys` from this store and from `other`, in one round trip."""
-        queries = [(f"{each._select} {each._sql.by_key}", each._bind_keys(keys)) for each in (cls, other)]  # noqa: SLF001
-        own, others = direct.fetch_each(connection, queries)
-        return cls._index_by_key(own), other._index_by_key(others)  # noqa: SLF001
+        own, others = direct.fetch_each(
+            connection, [cls.build_find_query(keys), other.build_find_query(keys)]
+        )
+        return cls.index_by_key(own), other.index_by_key(others)
+
+    @classmethod
+    def build_find_query(cls, keys: Iterable[K]) -> tuple[str, dict[str, object]]:
+        """Return the statement that selects the rows with these keys, and its parameters."""
+        return f"{cls._select} {cls._sql.by_key}", cls._bind_keys(keys)
 
     def lock_where(self, clause: str, parameters: Mapping[str, object]) -> list[V]:
         """Load values by a clause that locks their rows."""
@@ -132,7 +138,7 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
 
     def lock_selected(self, query: sa.Select[*tuple[Any, ...]]) -> list[V]:
         """Load values by a query that was started with `select` and locks its rows."""
-        found = self._index_by_key(self.connection.execute(query))
+        found = self.index_by_key(self.connection.execute(query))
         self._loaded.update(found)
         return list(found.values())
 
@@ -177,7 +183,7 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
     def _load_by_key(
         cls, connection: Connection, clause: str, parameters: Mapping[str, object]
     ) -> dict[K, V]:
-        return cls._index_by_key(direct.rows(connection, f"{cls._select} {clause}", parameters))
+        return cls.index_by_key(direct.rows(connection, f"{cls._select} {clause}", parameters))
 
     @classmethod
     def _bind_keys(cls, keys: Iterable[K]) -> dict[str, object]:
@@ -188,7 +194,8 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
         return dict(zip(cls._sql.key, parts, strict=True))
 
     @classmethod
-    def _index_by_key(cls, rows: Iterable[Sequence[Any]]) -> dict[K, V]:
+    def index_by_key(cls, rows: Iterable[Sequence[Any]]) -> dict[K, V]:
+        """Convert this table's rows to values, by key."""
         found: dict[Any, V] = {}
         get_key = itemgetter(*cls._sql.key)
         for row in cls._name_columns(rows):
