@@ -1,0 +1,1 @@
+import{da as e,ea as t}from"./common-b544.js";function n(n,r){let i=e();return t(n,function(e){let t=i.value;t&&(i.value=(e==null?void 0:e.find(e=>e[r]===t[r]))??t)},{flush:`sync`}),i}export{n as t};

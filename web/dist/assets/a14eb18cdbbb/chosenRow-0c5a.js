@@ -1,1 +1,0 @@
-import{da as e,ea as t}from"./common-b544.js";function n(n,r){let i=e();return t(n,e=>i.value&&=(e==null?void 0:e.find(e=>e[r]===i.value[r]))??i.value,{flush:`sync`}),i}export{n as t};
