@@ -25,7 +25,10 @@ def find_private(connection: Connection, case_ids: Collection[UUID]) -> set[UUID
 
 
 def drop_private(connection: Connection, stored: Bulletin) -> Bulletin:
-    """Return a stored bulletin without the numbers of cases that have become private since."""
+    """Return a stored bulletin without its references to cases that have since become private.
+
+    The counts stay as they were stored.
+    """
     cited = [each.example for each in (*stored.estates, *stored.villages)]
     cited += [each.example for each in stored.problems]
     cited += [case for row in stored.overdue.rows for case in row.cases]

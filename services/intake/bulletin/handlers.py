@@ -30,7 +30,10 @@ def set_weights(message: SetWeights, uow: UnitOfWork) -> AssessmentReceipt:
 
 
 def freeze_month(message: FreezeMonth, uow: UnitOfWork) -> AssessmentReceipt:
-    """锁定: store a month's bulletin, or put the last one back. Raises: Forbidden, Invalid, Conflict."""
+    """锁定: store a month's bulletin, so that it stops changing. Raises: Forbidden, Invalid, Conflict.
+
+    With `as_before`, the bulletin from the month's last freezing is kept instead, which undoes an unfreezing.
+    """
     inspector = _require_inspector(uow)
     month = message.month
     current = message.bulletin
@@ -46,7 +49,7 @@ def freeze_month(message: FreezeMonth, uow: UnitOfWork) -> AssessmentReceipt:
 
 
 def unfreeze_month(message: UnfreezeMonth, uow: UnitOfWork) -> AssessmentReceipt:
-    """解除锁定: let a month follow its cases again. Raises: Forbidden, Conflict."""
+    """解除锁定: let a month's bulletin be computed from its cases again. Raises: Forbidden, Conflict."""
     step = FreezeStep(frozen=False, at=uow.now, by=_require_inspector(uow))
     earlier = uow.store(FrozenMonths).get(message.month)
     if earlier is None or not earlier.is_frozen:

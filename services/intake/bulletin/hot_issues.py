@@ -63,11 +63,17 @@ def read_hot_issues(reading: Reading) -> HotIssues:
 
 
 def _build_place(reading: Reading, place: HotPlace, reports: Sequence[sa.Row[Any]]) -> BulletinPlace:
+    """Return the row of an estate or a village, with its commonest category and an example of that.
+
+    `reports` are those of all hot places. An estate's `area` is the community with most of its reports, if
+    one is known; any other place's is its street.
+    """
     own = [each for each in reports if place.code in (each.code, each.community)]
     categories = Counter(each.category for each in own if each.category)
     category, count = categories.most_common(1)[0] if categories else ("", 0)
     example = next((each for each in own if each.category == category), None)
     communities = Counter(each.community for each in own if each.community in reading.names)
+    # A village comes without a name, which is looked up by its code.
     is_estate = bool(place.name)
     area = communities.most_common(1)[0][0] if is_estate and communities else place.street
     return BulletinPlace(
@@ -91,6 +97,7 @@ def _select_problems(reading: Reading) -> Query:
     is_new = case.reported_at >= sa.bindparam("since")
     new = count.filter(is_new)
     unit = build_group(models.cases, Scope.UNIT, reading.places)
+    # The example is the period's earliest report, but a merged one only if there is no other.
     main_first = aggregate_order_by(case.case_id, case.aside_at.is_not(None), case.reported_at, case.case_id)
     examples = sa.func.array_agg(main_first).filter(is_new, case.category.is_not(None))
     page = (
@@ -110,6 +117,7 @@ def _select_problems(reading: Reading) -> Query:
             count.filter(case.closed_at.is_(None), case.aside_at.is_(None)).label("open"),
             count.filter(figures_of.reworked > inline(0)).label("reworked"),
             sa.type_coerce(examples, sa.ARRAY(sa.Uuid))[1].label("example_id"),
+            # The number of problems before the limit is applied.
             count.over().label("problem_count"),
         )
         .join_from(members, found, sa.true())

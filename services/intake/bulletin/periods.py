@@ -17,10 +17,10 @@ def count_months(period: Period) -> int:
 
 
 def find_compared(period: Period, *, today: date) -> tuple[Period, Period]:
-    """Return the period before, and the same one a year earlier.
+    """Return the two periods to compare with: the one just before, and the same one a year earlier.
 
-    A week goes back by 52 weeks, so that the weekdays line up. If the period has not ended, both are cut to
-    the number of days that have passed in it.
+    A week goes back by 52 weeks, so that the weekdays line up. If `period` has not ended, both are cut to the
+    number of days that have passed in it.
     """
     since, until = period
     length = until - since

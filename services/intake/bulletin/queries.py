@@ -38,7 +38,10 @@ from services.visibility import get_visibility
 
 
 def get_bulletin(database: Database, principal: Principal, query: GetBulletin) -> Bulletin:
-    """Return a period's facts; for a frozen month, the stored ones. Raises: Forbidden, Invalid."""
+    """Return a period's bulletin. Raises: Forbidden, Invalid.
+
+    For a frozen month, that is the stored bulletin, with a list of the results that have changed since.
+    """
     if not get_visibility(principal).district:
         raise Forbidden
     period = parse_period(query.since, query.until)
@@ -52,7 +55,7 @@ def get_bulletin(database: Database, principal: Principal, query: GetBulletin) -
 
 
 def get_own_results(database: Database, principal: Principal, query: GetOwnResults) -> OwnResults:
-    """Return the caller's row of the table of units. Raises: Forbidden, Invalid."""
+    """Return the results of the caller's own unit, as the bulletin has them. Raises: Forbidden, Invalid."""
     if (code := get_own_unit(principal)) is None:
         raise Forbidden
     period = parse_period(query.since, query.until)
@@ -87,6 +90,7 @@ def get_assessment(database: Database, principal: Principal, _query: GetAssessme
 
 
 def _find_month(reading: Reading) -> FrozenMonth | None:
+    """Return the record of the period's freezing, if it is one calendar month that is or was frozen."""
     since = reading.period.since
     is_month = count_months(reading.period) == 1
     return FrozenMonths.find(reading.connection, [since]).get(since) if is_month else None
@@ -132,7 +136,7 @@ def _read_current_units(reading: Reading) -> Units:
 
 
 def _list_changes(reading: Reading, stored: Bulletin) -> tuple[ChangedResults, ...]:
-    """Return the district and the units whose counts are no longer the stored ones."""
+    """Return the stored and the present results of the district and each unit, where they differ."""
     rows = list_rows(stored.units)
     current = list_rows(_read_current_units(reading))
     empty = compute_results({})

@@ -32,7 +32,7 @@ _FROZEN = sa.text("SELECT month FROM frozen_month WHERE is_frozen ORDER BY month
 
 
 class SavedWeights(msgspec.Struct, frozen=True, kw_only=True):
-    """One change of the weights. The latest change is in force."""
+    """One change of the weights; the latest is in force. `weights` is None if scoring was switched off."""
 
     command_id: UUID
     saved_at: datetime
@@ -41,7 +41,11 @@ class SavedWeights(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FrozenMonth(msgspec.Struct, frozen=True, kw_only=True):
-    """A month that is or was frozen, with the bulletin that was stored last."""
+    """A month that is or was frozen, with the bulletin that was stored last.
+
+    `month` is its first day. `steps` records each freezing and unfreezing. The bulletin is kept while the
+    month is not frozen, so that an unfreezing can be undone.
+    """
 
     month: date
     is_frozen: bool

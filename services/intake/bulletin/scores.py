@@ -32,7 +32,10 @@ def add_results(parts: Iterable[Results]) -> Results:
 
 
 def compute_score(results: Results, weights: Weights, *, minimum_volume: int) -> int | None:
-    """Return a score in hundredths, rounded down; None if a rate with a weight has too few cases."""
+    """Return a score in hundredths of a point, rounded down.
+
+    It is None if a rate that has a weight is based on fewer than `minimum_volume` cases.
+    """
     weighted = [(weight, getattr(results, name)) for name, weight in asdict(weights).items() if weight]
     if any(rate.denominator < minimum_volume for _, rate in weighted):
         return None
@@ -40,7 +43,11 @@ def compute_score(results: Results, weights: Weights, *, minimum_volume: int) ->
 
 
 def build_table(units: Iterable[AssessedUnit], weights: Weights | None, *, minimum_volume: int) -> UnitTable:
-    """Return a group's table. Equal scores share a rank, and the next is skipped (1, 2, 2, 4)."""
+    """Return a table of units, ordered by rank if there are weights, and else by their number of cases.
+
+    Equal scores share a rank, and the next is skipped (1, 2, 2, 4). Units with too few cases for a score are
+    marked `few` and come last.
+    """
     rows = sorted(units, key=lambda each: (-each.results.reported, each.code))
     if weights is not None:
         scores = [compute_score(each.results, weights, minimum_volume=minimum_volume) for each in rows]
@@ -73,6 +80,7 @@ def build_units(
         for group in UnitGroup
     }
     total = add_results((rest, *(each.total for each in tables.values())))
+    # A case that moved on after a missed deadline counts for both units, but once for the district.
     timed_again = total.on_time.denominator - district.on_time.denominator
     return Units(**tables, rest=rest, total=total, timed_again=timed_again)
 

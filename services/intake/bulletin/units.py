@@ -40,7 +40,7 @@ _NOTHING = compute_results({})
 def read_units(
     reading: Reading, counted: Mapping[str, Mapping[str, int]], district: Results, weights: Weights | None
 ) -> Units:
-    """Return the table of units, given the counters of each."""
+    """Return the three tables of units. `counted` has the counters of each unit by its code."""
     groups = _load_groups(reading)
     results = {code: compute_results(counters) for code, counters in counted.items()}
     rows = [
@@ -55,7 +55,10 @@ def read_units(
 
 
 def _load_groups(reading: Reading) -> dict[str, UnitGroup]:
-    """Return the group of each department, and of each community without a street."""
+    """Return the table in which each department is listed, and each community without a street.
+
+    Such a community is listed with the street offices. Units that are missing here count as villages.
+    """
     direct = set(reading.connection.scalars(_COMMUNITIES)) - reading.places.streets.keys()
     groups = dict.fromkeys(direct, UnitGroup.STREETS)
     for each in DepartmentStore.read(reading.connection, "", {}):
@@ -65,7 +68,12 @@ def _load_groups(reading: Reading) -> dict[str, UnitGroup]:
 
 
 def read_overdue(reading: Reading) -> Overdue:
-    """Return the limits that each unit has missed, with the numbers of its overdue open cases."""
+    """Count the cases in which each unit missed its deadline, and list some that are still open.
+
+    A case counts for its lead if it is late, and for every department that was overdue when it gave the case
+    up. Its case number is listed only under its present lead, and never if the case is private.
+    """
+    # This compares one case's counters: it has fallen due, but was not answered on time.
     is_late = add_counters(("fell_due", OVERDUE), reading.now) > f.on_time
     community = reading.places.build_community(f.grid, f.community)
     query = (

@@ -49,7 +49,10 @@ class Inflow(NamedTuple):
 
 
 def read_inflow(reading: Reading, without_unit: Mapping[str, int]) -> Inflow:
-    """Return the volume and the sources, given the counters of the cases that count for no unit."""
+    """Count a period's reports by what became of them, and the valid ones by their source.
+
+    `without_unit` has the counters of the cases that count for no unit, such as those settled on the spot.
+    """
     valid, invalid, sources = Counter[str](), Counter[str](), Counter[Source]()
     ticket_sources, kinds = Counter[str](), Counter[str]()
     found = execute_unprepared(reading.connection, _INFLOW, reading.period._asdict())
@@ -85,12 +88,13 @@ def read_inflow(reading: Reading, without_unit: Mapping[str, int]) -> Inflow:
 
 
 def read_groups(reading: Reading, before: Period) -> dict[Scope, tuple[GroupVolume, ...]]:
-    """Return the cases and households of each category and community, in this period and the one before."""
+    """Count the cases and households of each category and community, in this period and the one before."""
     periods = (reading.period, before)
     homes, homes_before = (count_households(reading.connection, each, reading.places) for each in periods)
     found = {}
     for scope in (Scope.CATEGORY, Scope.COMMUNITY):
         now, earlier = (_count_reported(reading, scope, each) for each in periods)
+        # A group without cases in this period gets a row too, if it has any other count.
         codes = Counter({code: now[code] for code in (*now, *earlier, *homes[scope])})
         found[scope] = tuple(
             GroupVolume(
@@ -115,6 +119,7 @@ def _count_reported(reading: Reading, scope: Scope, period: Period) -> Counter[s
 
     found = count(scope)
     found[REST] = count(Scope.DISTRICT)[WHOLE_DISTRICT] - found.total()
+    # The plus sign drops the groups that have no cases.
     return +found
 
 
@@ -123,5 +128,5 @@ def _list_labels(counts: Counter[str]) -> tuple[LabelCount, ...]:
 
 
 def _sort_by_count[Key: str](counts: Counter[Key], rest: Key) -> list[Key]:
-    """Return the keys with the highest count first, and the rest last."""
+    """Return the keys with the highest count first. The key `rest` comes last, whatever its count."""
     return sorted(counts, key=lambda each: (each == rest, -counts[each], each))

@@ -74,13 +74,18 @@ def enforce_limits(database: Database) -> int:
 
 
 def complete_waits(database: Database) -> None:
-    """Compute the time limits that a migration has left empty, because migrations have no calendar."""
+    """Fill in the time limits that a migration has left incomplete.
+
+    A migration has neither the working calendar nor the rules for roles, so it only marks the rows; see
+    `Wait`.
+    """
     with database.writing(Context.for_system()) as uow:
         waits = uow.store(WaitStore)
         calendar = uow.store(WorkingYears).calendar
         cases = uow.store(CaseStore).lock_where(_WITH_OPEN_WAIT, {})
         waits.prefetch(case.case_id for case in cases)
         for case in cases:
+            # A wait with a calendar version has its times already, and lacks only its roles.
             if (wait := waits.get(case.case_id)) and wait.calendar_version:
                 waits.put(case.case_id, reassign_wait(wait, case))
             else:
@@ -94,6 +99,7 @@ def follow_vacancies(database: Database) -> None:
 
 
 def _follow_vacancies_of_batch(database: Database) -> int:
+    """Update a batch of the cases whose stored vacant roles are out of date; return how many."""
     with database.writing(Context.for_system()) as uow:
         outdated = [
             row.case_id
@@ -102,12 +108,13 @@ def _follow_vacancies_of_batch(database: Database) -> int:
         ]
         cases = uow.store(CaseStore).lock_unlocked(outdated[:_BATCH_SIZE])
         for case in cases:
+            # Saving works out the vacant roles again, even without a step.
             save(Outcome(case, (), ()), uow)
         return len(cases)
 
 
 def release_merged(database: Database) -> None:
-    """Return a batch of the reports whose main case is cancelled to the dispatcher."""
+    """Unmerge a batch of the reports whose main case was cancelled, so that a dispatcher gets them back."""
     with database.writing(Context.for_system()) as uow:
         for case in uow.store(CaseStore).lock_where(_MERGED_INTO_CANCELLED, {"limit": _BATCH_SIZE}):
             number, ended = leave_master(case, uow)

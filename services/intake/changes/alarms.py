@@ -21,7 +21,7 @@ _BEING_ANSWERED = (State.REPORTED, *DUE_BY_DEPARTMENT)
 
 
 def raise_alarm(event: WatchEscalated, uow: UnitOfWork) -> None:
-    """Add a missed check-in to the watch's open alarm, or else create a case.
+    """Create an alarm case for a missed check-in, or add it to an earlier alarm that is still being handled.
 
     Raises: UnknownGrid, which parks the event.
     """

@@ -29,15 +29,15 @@ _LACKS_DOOR = sa.and_(
 
 
 def list_moved(database: Database, _context: Context, _query: ListMovedApplicants) -> tuple[UUID, ...]:
-    """Return the applicants whose applications have only a building."""
+    """Return the applicants who have moved, and whose open applications have a building but no address."""
     with database.reading() as connection:
         return tuple(connection.scalars(sa.select(c.reporter_id).where(_LACKS_DOOR).distinct()))
 
 
 def note_homes(database: Database, context: Context, query: NoteApplicantHomes) -> None:
-    """Add their applicants' addresses to applications that have only a building.
+    """Fill in the address of each application that has only a building, from its applicant's home.
 
-    An applicant who has moved to another building is skipped; the event about that move handles it.
+    An applicant who has moved on to another building is skipped; the event about that move handles it.
     """
     lacking = CaseStore.select().where(_LACKS_DOOR, equals_any(c.reporter_id, query.homes))
     with database.writing(context) as uow:

@@ -35,7 +35,10 @@ def follow_offices(database: Database) -> None:
 
 
 def _hand_over(case: Case, uow: UnitOfWork) -> bool:
-    """Give a case to the office of its street, else to its community, else to its category's department."""
+    """Give a case a new lead, and return whether the lead has changed.
+
+    The first choice is the office of the case's street, then its community, then its category's department.
+    """
     # The category may have ended since.
     category = uow.store(CategoryStore).get(case.classification.category or "")
     area = find_area(uow, case.place.community)

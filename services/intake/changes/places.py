@@ -123,7 +123,11 @@ def move(
 
 
 def _map_dissolved_communities(changes: list[GridChange], uow: UnitOfWork) -> dict[tuple[str, str], Area]:
-    """Map each dissolved community to the narrowest place that has all of its former grids."""
+    """Return where the cases without a grid go when their community is dissolved.
+
+    They go to the narrowest place that contains all of the community's former grids. The keys are (community,
+    grid), and such a case has its community's code in both fields.
+    """
     found = {}
     for code in {each.community_before for each in changes}:
         place = uow.store(PlaceStore).get(code)
@@ -132,6 +136,7 @@ def _map_dissolved_communities(changes: list[GridChange], uow: UnitOfWork) -> di
         grids = (
             each.grid for each in changes if each.community_before == code and each.day == place.valid_to
         )
+        # With `date.max`, each grid is followed through all later changes, to its last community.
         heirs = (find_community_on(each, date.max, changes)[1] or code for each in grids)
         if area := find_area(uow, _find_common_place(heirs, uow) or code):
             found[code, code] = area
@@ -155,7 +160,11 @@ def _return_to_restored_communities(uow: UnitOfWork) -> None:
 
 
 def _map_dissolved_streets(heirs: dict[str, str | None], uow: UnitOfWork) -> dict[tuple[str, str], Area]:
-    """Map each dissolved street to the street that succeeds it, or else to the district."""
+    """Return where the cases that have only a street go when that street is dissolved.
+
+    `heirs` has each dissolved street's successor, or else the district, and None for a street that still
+    exists. The keys are (community, grid), and such a case has its street's code in both fields.
+    """
     areas = {code: find_area(uow, heir) for code, heir in heirs.items() if heir}
     return {(code, code): area for code, area in areas.items() if area}
 

@@ -88,7 +88,10 @@ def return_to_window(case: Case, *, now: datetime) -> Outcome | None:
 
 
 def resume_wait(case: Case, timeline: Sequence[Entry], *, now: datetime) -> Outcome | None:
-    """恢复待补充: resume a wait that an absence ended early, unless the case has moved on since."""
+    """恢复待补充: let a case wait again for the answer or the papers of a reporter who is back.
+
+    Returns None unless the case's latest change of state cut such a wait short because of the absence.
+    """
     row = find_timer_row(case, Step.RESUME_WAIT, now)
     # The entries that changed the case's state.
     entered = [next(run) for _, run in groupby(timeline, key=attrgetter("state"))]

@@ -25,6 +25,7 @@ def move_to_mention(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outc
     former, place = case.place.grid, {"community": area.community, "grid": area.code}
     case = case.with_changes(**place, mention=replace(mention, code=area.code), narrowed_from=former)
     events = tuple(replace(each, **place, place_unconfirmed=True) for each in step.events)
+    # A department that already has the case must learn of the new place.
     if before is not None and before.work.lead is not None:
         events = (build_event(CasePlaceCorrected, case, uow.now, {"from_grid": former}), *events)
         case = case.with_changes(emitted=case.emitted + 1)

@@ -36,9 +36,10 @@ def escalate(case: Case, levels: Iterable[DutyLevel], *, now: datetime) -> Outco
 
 
 def update_marks(step: Outcome, before: Case | None, *, now: datetime) -> Outcome:
-    """Set the deadline for listening to a recording that has just arrived, with the report or later.
+    """Update two marks of a possible danger after a step: `resembles` and `listen_by`.
 
-    A report stops resembling a danger once it has left triage or become a danger.
+    A report stops resembling a danger once it has left triage or become a danger. A recording that has just
+    arrived, with the report or later, gets a deadline by which somebody must listen to it.
     """
     case = step.case
     if case.danger.resembles and (case.danger.is_active or case.state not in _AT_TRIAGE):

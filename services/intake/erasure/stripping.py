@@ -29,7 +29,7 @@ UPDATE file_to_strip SET due_at = now() + :retry_after WHERE media_id IN (
 
 
 class FilesToStrip(Journal[UUID]):
-    """The queue of files from which the position and device must be removed."""
+    """The queue of files whose metadata about the position and the device must be removed."""
 
     def write_many(self, rows: list[UUID]) -> None:
         """Insert the ids that are not queued yet."""
@@ -51,7 +51,7 @@ def queue_sent_files(case: Case, before: Case | None, uow: UnitOfWork) -> None:
 
 
 def _is_split_off(case: Case, uow: UnitOfWork) -> bool:
-    """Return whether a new case has its files from an earlier one."""
+    """Return whether a new case was split off an earlier one, so that its files are not newly sent."""
     source = uow.store(CaseStore).get(case.split_with[0]) if case.split_with else None
     return source is not None and is_made_from(case, source)
 

@@ -20,7 +20,9 @@ log = structlog.get_logger()
 
 
 def _list_cases(export: Export, uow: UnitOfWork, _database: Database) -> None:
+    """Store the ids of an export's cases in chunks, and finish the export."""
     assert export.filters is not None, "a finished export is never claimed"
+    # One id more than the maximum is enough to tell that the export is too large.
     case_ids = export.filters.case_ids or list_case_ids(
         uow.connection, export.principal, export.filters, limit=exports.MAX_ROWS + 1
     )

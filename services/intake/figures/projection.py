@@ -57,7 +57,7 @@ def _count_outdated(database: Database) -> None:
 
 
 def count_again(database: Database, ids: list[UUID]) -> None:
-    """Update the tallies of cases that may have no new entry."""
+    """Count these cases again, even if their timelines have no new entry."""
     with database.writing(Context.for_system()) as uow:
         repository.lock(uow.connection)
         _count_cases(uow.connection, ids)

@@ -157,7 +157,10 @@ def load_counters(
 def _count_units(
     connection: Connection, period: Period, places: Regrouping, now: datetime
 ) -> dict[str, dict[str, int]]:
-    """Count each unit's cases by the rules of `list_contributions`. Units have no stored sums."""
+    """Return the counters of each unit, added up from its cases, because units have no stored sums.
+
+    The rules are those of `list_contributions`.
+    """
     names = (*COUNTERS, OVERDUE)
     keys = (f.department, places.build_community(f.grid, f.community), f.missed_by)
     sums = (sa.func.coalesce(sa.func.sum(add_counters((name,), now)), inline(0)) for name in names)
@@ -165,6 +168,7 @@ def _count_units(
     found = defaultdict[str, Counter[str]](Counter)
     for lead, community, missed_by, cases, *amounts in connection.execute(query, period._asdict()):
         counters = dict(zip(names, amounts, strict=True))
+        # For each department in `missed_by`, these cases count as due and not on time.
         missed = {name: amount * cases for name, amount in MISSED.items()}
         found[get_unit(lead, community)].update(counters | missed if lead in missed_by else counters)
         for each in set(missed_by) - {lead}:

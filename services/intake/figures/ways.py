@@ -43,7 +43,10 @@ _TIMES = (
 def compare_ways(
     connection: Connection, period: Period, places: Regrouping, *, now: datetime
 ) -> tuple[WayFigures, ...]:
-    """Return the figures of cases led by streets and by communities; none if there never was a street."""
+    """Return the figures of two ways to dispatch: to a street office, and directly to a community.
+
+    A district that has never had a street gets an empty result.
+    """
     if not connection.scalar(_HAS_STREETS):
         return ()
     totals = _select_totals(period, places, now)

@@ -11,7 +11,7 @@ c = cases.c
 
 
 def is_in_area(incident: Incident) -> Condition:
-    """Return `JoinTarget.covers` as an SQL condition."""
+    """Return the condition that a case lies in an incident's area, as `JoinTarget.covers` does."""
     building = text_at(c.building, "code")
     return sa.case(
         (building.is_(None), equals_any(c.grid, (*incident.grids, *incident.places))),

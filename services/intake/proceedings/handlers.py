@@ -119,7 +119,11 @@ def _load_view(
 
 
 def _find_text(entries: Sequence[Entry], of: Conclusion, name: str) -> str:
-    """Return a text of a conclusion, or the earlier one if a correction has left it out."""
+    """Return the detail `name` of a conclusion from the timeline, or "" if there is none.
+
+    A correction may leave a text out. The text then comes from the latest earlier conclusion of that cycle.
+    """
+    # Positions count from 1, so the slice ends with the conclusion's own entry.
     *before, own = entries[: of.position]
     earlier = (each for each in reversed(before) if (each.step, each.cycle) == (Step.CONCLUDE, of.cycle))
     return next((each.detail[name] for each in (own, *earlier) if name in each.detail), "")

@@ -122,6 +122,8 @@ def _count_scopes(
         )
         for each in _SCOPES
     }
+    # What the district has beyond its communities is published as one group, `CONFIDENTIAL`. The plus sign
+    # drops the counters that are not above zero.
     rest = Counter(counted[Scope.DISTRICT][WHOLE_DISTRICT])
     for counts in counted[Scope.COMMUNITY].values():
         rest.subtract(counts)

@@ -178,7 +178,11 @@ class Recogniser:
 
 
 def _find_purposes(rule: DangerRule, holders: tuple[tuple[Purpose, str], ...]) -> tuple[Purpose, ...]:
-    """Return the purpose of the built-in rule with this name, or else those of the rule's category."""
+    """Return the purposes that choose a rule's safety advice.
+
+    A built-in rule is known by its name and has a fixed purpose. Any other has those of its category:
+    `holders` pairs each purpose with the code of a category that serves it.
+    """
     if built_in := load_advice_purposes().get(rule.name):
         return (built_in,)
     return tuple(purpose for purpose, code in holders if code == rule.category)

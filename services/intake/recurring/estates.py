@@ -38,7 +38,10 @@ _ROAD = re.compile("[东西南北中]?(?:路(?!灯)|街|大道)")
 
 
 def find_estates(texts: Sequence[str]) -> list[str | None]:
-    """Return the first estate that each text names, spelt as it stands there."""
+    """Return the first housing estate that each text names, or None.
+
+    Names are collected from all the texts first, so a name that is clear in one is also found in the others.
+    """
     names = {name for text in texts for name in _iter_names(text)}
     by_start = defaultdict(list)
     for name in sorted(names, key=len, reverse=True):
@@ -49,6 +52,10 @@ def find_estates(texts: Sequence[str]) -> list[str | None]:
 
 
 def _iter_mentions(text: str, by_start: dict[str, list[str]]) -> Iterator[str]:
+    """Yield the known names in a text from left to right, except where they are part of a road's name.
+
+    `by_start` has the names by their first characters, the longest first.
+    """
     for at in range(len(text)):
         for name in by_start.get(text[at : at + _SHORTEST_NAME], ()):
             if text.startswith(name, at) and not _ROAD.match(text, at + len(name)):
@@ -73,7 +80,10 @@ def _iter_names(text: str) -> Iterator[str]:
 
 
 def _remove_person(stem: str) -> str:
-    """Remove a person's name from the start of an estate's name; return "" if too little is left."""
+    """Return the stem of an estate's name without any person's name in it.
+
+    Of a stem with a person's name, only the last characters are kept, or "" if too few follow that name.
+    """
     person = PERSON.search(stem)
     if person is None:
         return stem

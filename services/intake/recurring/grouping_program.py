@@ -30,6 +30,7 @@ def group_all(database: Database) -> None:
 
 
 def _locate_estates(reports: Sequence[Report]) -> set[hot_places.CaseEstate]:
+    """Return the estate of each report that names one. The same name in two towns gives two estates."""
     by_name = defaultdict(list)
     towns = [each.town for each in reports]
     for row, report in enumerate(reports):

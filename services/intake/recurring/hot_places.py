@@ -35,7 +35,7 @@ estates = sa.Table(
 
 
 class CaseEstate(NamedTuple):
-    """The estate that a case names; `code` stands for its name and its town."""
+    """The housing estate that a case names. `code` is a hash of the estate's name and town."""
 
     case_id: UUID
     code: str
@@ -62,6 +62,7 @@ CASES = _select_cases().subquery("counted")
 def _select_places() -> Query:
     """Select the counts of all estates and villages in one pass, the highest first."""
     c, count = CASES.c, sa.func.count()
+    # Each row counts either a community, and has no `code`, or an estate, and has no `community`.
     counts = (
         sa.select(c.community, c.code, c.name, c.town, count.label("cases"))
         .add_columns(count.filter(c.is_open).label("open"))
@@ -102,6 +103,7 @@ def list_places(connection: Connection, principal: Principal, query: ListHotPlac
 def count_places(connection: Connection, params: dict[str, object], *, limit: int) -> HotPlaces:
     """Return the estates and villages with the most cases, given the parameters of `CASES`."""
     found = [HotPlace(**row._asdict()) for row in execute_unprepared(connection, _PLACES, params)]
+    # Only estates have a name here; a village has just its code.
     return HotPlaces(
         estates=tuple(each for each in found if each.name)[:limit],
         villages=tuple(each for each in found if not each.name)[:limit],
@@ -109,7 +111,7 @@ def count_places(connection: Connection, params: dict[str, object], *, limit: in
 
 
 def list_case_ids(connection: Connection, principal: Principal, query: ListHotPlaceCases) -> list[UUID]:
-    """Return a page of the cases that count for a place, and the first of the next page."""
+    """Return the ids for a page of a place's cases, with one extra id if there is a next page."""
     page = {"place": query.place, "limit": query.limit + 1, "offset": query.offset}
     params = _load_params(connection, principal, query) | page
     return list(execute_unprepared(connection, _OF_PLACE, params).scalars())

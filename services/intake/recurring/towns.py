@@ -8,9 +8,10 @@ _CLEAR_SHARE = 0.8
 
 
 def split_by_town(rows: Iterable[int], towns: Sequence[str | None]) -> dict[str | None, list[int]]:
-    """Divide the reports that share a name by their towns.
+    """Group by town the reports that name the same place. `rows` are indexes into `towns`.
 
-    Reports without a town join the town that has nearly all the others, if there is one.
+    Reports without a town join the town that has nearly all the others. If there is no such town, they stay
+    under None.
     """
     found = defaultdict(list)
     for row in rows:

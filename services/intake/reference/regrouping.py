@@ -41,9 +41,11 @@ _IN_COMMUNITY = sa.text(f"SELECT case_id FROM cases {WITH_HOMES} WHERE {COUNTED_
 class Regrouping(NamedTuple):
     """Maps the places that cases were reported in to the places that they count for.
 
-    `redrawn` are the communities that have gained or lost grids. `communities` maps their grids to a
-    community; it also maps their own codes, which cases without a grid carry. `successors` maps each grid
-    that has ended to the one that took over. `streets` maps each community to its present street.
+    `redrawn` are the communities that have gained or lost grids. `communities` maps each of their grids to
+    the community that it counts for. It also has the communities' own codes as keys, because a case without a
+    grid carries that code as its grid. `successors` maps each grid that has ended to the one that took over.
+    `has_moves` is true if any place, such as a building, has ever been moved to another parent. `streets`
+    maps each community to its present street.
     """
 
     redrawn: frozenset[str]
@@ -81,6 +83,7 @@ class Regrouping(NamedTuple):
 
 
 def _look_up(codes: Mapping[str, str], key: Expression, *, otherwise: Expression) -> Expression:
+    """Return the SQL for `codes.get(key, otherwise)`."""
     if not codes:
         return otherwise
     return sa.func.coalesce(sa.literal(codes, JSONB).op("->>", return_type=sa.Text)(key), otherwise)
@@ -98,8 +101,13 @@ def load_regrouping(connection: Connection, *, on: date | None = None) -> Regrou
 
 @lru_cache(maxsize=8)
 def _regroup(changes_json: str, parents_json: str, on: date | None) -> Regrouping:
+    """Build a regrouping from the JSON of the grid changes and of each grid's community.
+
+    The arguments are JSON text so that they can be the key of the cache. `load_regrouping` explains `on`.
+    """
     changes = msgspec.json.decode(changes_json, type=list[GridChange])
     parent_of = msgspec.json.decode(parents_json, type=dict[str, str])
+    # Each grid's (grid, community) on that day; with `date.max`, after all changes.
     then = {grid: find_community_on(grid, on or date.max, changes) for grid in parent_of}
     communities = {
         grid: found or parent_of.get(code, parent_of[grid]) for grid, (code, found) in then.items()
@@ -117,10 +125,10 @@ def _regroup(changes_json: str, parents_json: str, on: date | None) -> Regroupin
 
 
 def _find_heir(code: str, changes: list[GridChange], communities: Mapping[str, str]) -> str:
-    """Return the community for which a community's cases without a grid count.
+    """Return the community under which the cases of community `code` count if they have no grid.
 
-    That is another community only if it has taken over all the grids. After a split, nobody knows in which
-    part the cases lay.
+    That is `code` itself, unless one other community has taken over all its grids. After a split, nobody
+    knows in which part the cases lay.
     """
     if code in communities.values():
         return code

@@ -282,9 +282,9 @@ def find_grid(uow: UnitOfWork, code: str) -> Area | None:
 
 
 def find_area(uow: UnitOfWork, code: str) -> Area | None:
-    """Return a grid or any wider place that exists today, or the unknown place.
+    """Return the area with this code: a grid or a wider place that exists today, or the unknown place.
 
-    A community that has just one grid is that grid.
+    For a community that has just one grid, that grid is returned. Any other code gives None.
     """
     place = uow.store(PlaceStore).get(code) if is_code(code) else None
     today = to_local_day(uow.now)

@@ -78,6 +78,7 @@ class SearchTerms(msgspec.Struct, frozen=True, kw_only=True):
     @property
     def shape(self) -> SearchTerms:
         """Placeholder terms that give the same SQL, so that the statement can be cached."""
+        # The SQL depends only on the counts of words and keys, and on which words may be a case number.
         words = tuple("000" if may_be_case_number(word) else "" for word in self.words)
         return SearchTerms(words=words, keys=("",) * len(self.keys))
 

@@ -140,7 +140,7 @@ def _read_tickets(
 
 
 def list_ticket_labels(database: Database, principal: Principal, _query: ListTicketLabels) -> TicketLabels:
-    """Return the choices of the filters by a ticket's source and kind."""
+    """Return the commonest sources and kinds of the tickets that the caller sees, as choices for filters."""
     labels = (tickets.c.source, tickets.c.kind)
     query = sa.select(*labels, sa.func.count()).join_from(
         tickets, models.cases, tickets.c.case_id == c.case_id
@@ -281,6 +281,7 @@ def _build_row(shown: _Shown, principal: Principal, *, counts: bool | None) -> T
 def _build_exported(
     shown: _Shown, categories: Mapping[str, Category], numbers: Mapping[str, str], *, now: datetime
 ) -> ExportedCase:
+    """Return a case as a row of an export. `numbers` has the district's own numbers for places and units."""
     row = ExportedCase(**_collect_fields(ExportedCase, shown))
     category = categories.get(row.category or "")
     # Today's groups do not apply to a case from a time when the code meant something else.

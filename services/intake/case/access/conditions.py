@@ -89,11 +89,17 @@ def may_read_original(visibility: Visibility) -> Condition:
 
 @lru_cache
 def is_in_audience(visibility: Visibility) -> Condition:
-    """Return the condition that the caller may read the report, or its redaction, of a visible case."""
+    """Return the condition that the caller may read the report of a case, as the original or redacted.
+
+    Each case has an audience, which names the staff roles that read it. The caller needs one of those roles
+    at the case's place, or must be its reporter. This does not replace `is_visible`.
+    """
     staff = replace(visibility, reporter_id=None, department=None)
+    # Audiences in which the caller sees the same places share one condition.
     audiences = defaultdict(list)
     for name, rules in AUDIENCES.items():
         audiences[staff.narrow_to(rules.reads)].append(name)
+    # The clerk who entered a report may read it even if its audience was narrowed, unless it is hidden.
     is_taken_by_caller = sa.and_(is_taken_by(visibility.reporter_id), ~IS_HIDDEN)
     audience = sa.case((is_taken_by_caller, _USUAL_AUDIENCE), else_=_AUDIENCE)
     places = (sa.or_(*_list_reasons(each)) & is_one_of(audience, names) for each, names in audiences.items())
@@ -105,7 +111,7 @@ def is_in_audience(visibility: Visibility) -> Condition:
 
 
 def list_grants(visibility: Visibility) -> list[Grant]:
-    """Return the grants that have a key in the search index. Each grid has its own."""
+    """Return the caller's grants for which the search index has a key, with one grant for each grid."""
     grants = (
         Grant("community", visibility.community),
         Grant("reporter_id", visibility.reporter_id),
@@ -143,9 +149,15 @@ def is_handled_by(visibility: Visibility) -> Condition:
 
 
 def is_overseen_by(visibility: Visibility) -> Condition:
-    """Return the condition that a street office may read a case in its area; see `Visibility.oversees`."""
+    """Return the condition that the caller's street office may read a case because it lies in its area.
+
+    The case must not be private or blame the street, and its place must be confirmed. `Visibility.oversees`
+    has the same rule in Python.
+    """
     if not visibility.area:
         return sa.false()
+    # A danger is moved to the place that its text mentions, and keeps the mention until a person confirms the
+    # place. So a mention that equals the grid marks the place as unconfirmed.
     is_place_confirmed = text_at(c.mention, "code").is_distinct_from(c.grid)
     is_open = sa.and_(~IS_PRIVATE, text_at(c.privacy, "blames_street").is_distinct_from(inline("true")))
     return sa.and_(equals_any(c.community, visibility.area), is_open, is_place_confirmed)
@@ -168,6 +180,8 @@ def select_joined_in_secret(visibility: Visibility) -> Query:
 
 def _is_kept_from_session(visibility: Visibility) -> Condition:
     """Return the SQL for `Visibility.is_kept_from_session`."""
+    # The session may open only the secret cases in `ids` that were reported after `until`.
+    # Either may be None, which sets no limit.
     ids, until = visibility.secrets, visibility.secrets_after
     is_unlisted = sa.false() if ids is None else ~equals_any(c.case_id, ids)
     is_earlier = sa.false() if until is None else c.reported_at <= until

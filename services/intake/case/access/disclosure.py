@@ -191,12 +191,16 @@ def _find_unit_disclosure(principal: Principal, case: Case) -> Disclosure | None
 
 
 def _find_area_disclosure(principal: Principal, case: Case) -> Disclosure | None:
-    """Return how much a street office reads of a case in its area: as a department, but no held text."""
+    """Return how much a street office may see of a case in its area, or None if nothing.
+
+    It gets the masked report, the exact place and the results, but no additions that the centre holds back.
+    """
     is_overseen = get_visibility(principal).oversees(case.access_scope)
     return Disclosure(Access.MASKED, exactly=True, results=True) if is_overseen else None
 
 
 def _mask_numbers(case: Case) -> Case:
+    """Return a copy of a case with the personal numbers in its texts masked, such as phone numbers."""
     # A customer number would tell a utility who an anonymous reporter is.
     report = case.report
     mask = partial(mask_numbers, keep_accounts=not case.report.anonymous)
@@ -258,7 +262,10 @@ def _hide_held_text(case: Case) -> Case:
 
 
 def _is_passed_to(principal: Principal, case: Case) -> bool:
-    """Return whether the caller's community does the work on the current order, which must not be private."""
+    """Return whether a street has passed the current order of a case to the caller's community.
+
+    Always false for a private case.
+    """
     passed = case.interests.passed_order
     if passed is None or passed.order_id != case.work.order_id:
         return False

@@ -41,6 +41,7 @@ def names_person(text: str, names: tuple[str, ...]) -> bool:
 
 
 def _occurs(pattern: re.Pattern[str], text: str) -> bool:
+    """Return whether a pattern occurs in a text, ignoring separators between Chinese characters."""
     plain = fold_text(text)
     joined = _FILLERS.sub("", plain)
     return bool(pattern.search(plain) or (joined != plain and pattern.search(joined)))
@@ -49,7 +50,7 @@ def _occurs(pattern: re.Pattern[str], text: str) -> bool:
 def _strip_remark(name: str) -> str:
     """Return a name without its remark: `赵海涛（11号楼）` becomes `赵海涛`.
 
-    After a post, the brackets hold the name, so `网格员（王芳）` stays whole.
+    After a job title, the brackets hold the name, so `网格员（王芳）` stays whole.
     """
     bare = _REMARK.sub("", name)
     return name if not bare or names_post(bare) else bare
@@ -57,7 +58,10 @@ def _strip_remark(name: str) -> str:
 
 @lru_cache(maxsize=MAX_CACHED_PLACES)
 def _compile_names(accounts: tuple[str, ...]) -> re.Pattern[str]:
-    """Return the pattern for the names of accounts, which may have a remark or blanks: `王 芳（代班）`."""
+    """Return a pattern that finds these people in a text, by full name or by a form such as 小赵 or 赵姐.
+
+    `accounts` are the names of their accounts, which may have a remark or blanks: `王 芳（代班）`.
+    """
     names = [_strip_remark(each) for each in accounts]
     spellings = [fold(name) for name in names for fold in (fold_text, fold_name)]
     chinese = {part for spelling in spellings for part in _CHINESE.findall(spelling)}
@@ -75,4 +79,5 @@ def _compile_names(accounts: tuple[str, ...]) -> re.Pattern[str]:
             f"(?:{'|'.join(chinese)}|(?=[小老阿姓])(?!{_EVERYDAY}).(?:{surnames}))(?!{_ENDS_PLACE})",
             f"(?:{surnames}|{given}){_TITLE}",
         ]
+    # `(?!)` matches nothing, whereas an empty pattern would match every text.
     return re.compile("|".join(forms) or "(?!)")

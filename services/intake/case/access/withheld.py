@@ -26,7 +26,10 @@ def list_withheld(case: Case, disclosure: Disclosure) -> tuple[CasePart, ...]:
 
 
 def find_readers_of_withheld(case: Case, disclosure: Disclosure) -> dict[CasePart, Role]:
-    """Return, for each withheld part, a role that may read it; `DEPARTMENT` if no staff role may."""
+    """Return whom the caller can ask about each withheld part: the first staff role that may read it.
+
+    If no staff role may, the answer is `DEPARTMENT`.
+    """
     parts = list_withheld(case, disclosure)
     if not parts:
         return {}
@@ -38,6 +41,8 @@ def find_readers_of_withheld(case: Case, disclosure: Disclosure) -> dict[CasePar
 
 
 def _list_withheld_from(role: Role, case: Case) -> tuple[CasePart, ...]:
+    """Return the parts of a case that an imaginary member of staff with just this role would not get."""
     staff = Principal(subject=role, roles=frozenset({role}), scope={"community": case.place.community})
     withheld = list_withheld(case, find_disclosure(staff, case) or OF_OTHER_RESIDENTS)
+    # Whoever may not read the report may not read its additions either.
     return (*withheld, CasePart.LATER_WORDS) if CasePart.REPORT in withheld else withheld

@@ -86,7 +86,10 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def add_reason(said: AddText, uow: UnitOfWork) -> CaseReceipt:
-    """Add the reason for an answer as text, in the role that has just given that answer."""
+    """Add to a merged report's text the reason that was given for its rating.
+
+    The rating is the latest entry of the timeline, and the text is recorded under the same role.
+    """
     case = load_for_command(uow, said.case_id)
     found = _recognise_danger(said.text, uow)
     actor = Actor(uow.store(Timeline).timeline_of(case)[-1].role, uow.now, uow.principal.account)

@@ -123,7 +123,10 @@ def report(command: commands.ReportCase, uow: UnitOfWork) -> CaseReceipt:
 
 
 def _choose_place(command: commands.ReportCase, uow: UnitOfWork) -> str | None:
-    """Return the code of a report's place. It defaults to a clerk's community, or the unknown place."""
+    """Return the code of a report's place, or None if the report gives only a building or a household.
+
+    A report without any place gets the community of the clerk who enters it, or else the unknown place.
+    """
     if command.grid_code or command.building or command.household:
         return command.grid_code
     is_window = uow.principal.has(Role.CLERK) and not uow.principal.has(Role.HOTLINE)
@@ -132,7 +135,11 @@ def _choose_place(command: commands.ReportCase, uow: UnitOfWork) -> str | None:
 
 
 def _add_mention(context: ReportContext, mention: PlaceMention | None, uow: UnitOfWork) -> ReportContext:
-    """Add the place that a report mentions to its context, unless the known place lies within it."""
+    """Add to a report's context the place that its words mention.
+
+    The mention is dropped if it says nothing new, because the report's own place lies within the mentioned
+    one. A mention of the reporter's home is kept even then.
+    """
     area = find_area(uow, mention.code) if mention else None
     known = context.grid
     if mention is None or area is None or known is None:

@@ -73,7 +73,11 @@ class NewReport(NamedTuple):
 
 
 class NewCategory(NamedTuple):
-    """A category, which is None unless it is in force, and the departments that were named with it."""
+    """What the guards need to know about a choice of a category and departments.
+
+    `category` is None if the chosen one is not in force. `unknown_departments` are the chosen codes that name
+    no department. `changes_nothing` is true if a correction repeats the case's category and departments.
+    """
 
     category: Category | None = None
     unknown_departments: tuple[str, ...] = ()

@@ -554,6 +554,7 @@ def keep_lead_within_place(facts: GuardInput) -> None:
     """The lead may only narrow the case's place, and not move the case out of it. Raises: Invalid."""
     new = facts.get_request(NewPlace)
     place = facts.case.place
+    # The lead may choose again anywhere within the place that the case had before it was narrowed.
     given = place.narrowed_from or place.grid
     if facts.by is By.DEPARTMENT and "grid" in new.changed and given not in {UNKNOWN_PLACE, *new.around}:
         raise Invalid("this lies outside the case's place; ask the dispatch centre to move it", field="grid")

@@ -79,7 +79,12 @@ def find_role(case: Case, principal: Principal, step: Step, related: Related = U
 
 
 def _may_narrow_as_lead(case: Case, principal: Principal) -> bool:
-    """Return whether the caller may correct the place only as the lead of a case that came without a grid."""
+    """Return whether the caller may narrow down a case's place as its lead department.
+
+    That holds for an ordinary case that came without a grid. It is false for a dispatcher, who may correct
+    the place anyway.
+    """
+    # A case without a grid has the same code in both fields.
     is_wide = case.place.grid == case.place.community or case.place.narrowed_from is not None
     is_ordinary = not (case.is_private_matter or case.privacy.held or case.is_incident)
     return is_wide and is_ordinary and is_lead(case, principal) and not principal.has(By.DISPATCHER)

@@ -260,7 +260,7 @@ def _has_sought_number(listing: Listing) -> Condition:
 def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
     """Yield the conditions that keep a search from matching text that the caller may not read.
 
-    Such a case can still be found by its number.
+    A case whose text is closed to the caller can still be found by its case number.
     """
     visibility, sought = listing.visibility, listing.filters.sought
     if sought is not None and visibility.department == COMMUNITY_WORK:

@@ -106,9 +106,11 @@ def _select_by_due(listing: Listing, *, is_later: bool) -> Query:
 
 @lru_cache(_CACHED_QUERIES)
 def _select_by_keys(listing: Listing, *, is_later: bool, by_time: bool) -> Query:
-    """Select a page from the search index; `by_time` only from the months and years of the parameter `tags`.
+    """Select the case ids of a page from the search index.
 
-    The matches are sorted before the join, so that PostgreSQL reads no more cases than the page needs.
+    `is_later` is true for any page but the first. With `by_time`, only the months and years in the parameter
+    `tags` are searched. The matches are sorted before the join, so that PostgreSQL reads no more cases than
+    the page needs.
     """
     matches = sa.select(words.c.case_id, words.c.reported_at)
     matches = matches.where(has_search_keys(listing, by_time=by_time), contains_words(listing))

@@ -98,7 +98,10 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def is_place_unconfirmed(self) -> bool:
-        """Whether the case was moved to a mentioned place that nobody has confirmed, as dangers are."""
+        """Whether the case was moved to a place that its text mentions, and nobody has confirmed that.
+
+        Dangers are moved in this way. The mention stays, equal to the grid, until a person settles the place.
+        """
         return self.place.mention is not None and self.place.mention.code == self.place.grid
 
     @property
@@ -450,5 +453,6 @@ def copy_fields(case: Case, names: tuple[str, ...]) -> dict[str, Any]:
 
 @cache
 def _find_getters(names: tuple[str, ...]) -> list[tuple[str, Callable[[Case], Any]]]:
+    """Return a getter for each name that is a field or property of a case, or a field of one of its parts."""
     known = (name for name in names if name in PATHS or (hasattr(Case, name) and name not in PARTS))
     return [(name, attrgetter(PATHS.get(name, name))) for name in known]

@@ -66,5 +66,5 @@ class Danger(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def needs_reader(self) -> bool:
-        """Whether the case is or resembles a danger, so that no rule may dispatch it."""
+        """Whether a person must read the case before it is dispatched, as it is or resembles a danger."""
         return self.is_active or self.resembles

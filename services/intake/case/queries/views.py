@@ -116,7 +116,7 @@ def build_excerpt(case: Case, disclosure: Disclosure) -> CaseExcerpt:
 
 
 def collect_summary_fields(shown: Case, disclosure: Disclosure, wait: Wait | None) -> dict[str, Any]:
-    """Return the fields that every list has of a case, from what is left after `hide_unreadable`."""
+    """Return the fields of a case that all lists show. `shown` has been through `hide_unreadable`."""
     work = shown.work
     due = get_current_deadline(shown.state, wait, due_at=work.due_at, provisional=work.due_provisional)
     return {

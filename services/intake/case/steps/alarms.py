@@ -128,7 +128,7 @@ def _compute_due_at(case: Case, *, latest: datetime) -> datetime | None:
 
 
 def apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:
-    """Put a danger in force, and end its timer."""
+    """Make a case an active danger with this status, and clear the deadline for confirming it."""
     alarm = case.current_alarm if case.danger.is_active else replace(case.current_alarm, since=actor.now)
     if status is DangerStatus.CONFIRMED:
         alarm = replace(alarm, possible=False, denied=False, in_flood=False)
@@ -138,4 +138,5 @@ def apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus)
 
 def build_answer_fields(case: Case) -> dict[str, object]:
     """Return the fields of the event that confirms or dismisses a danger."""
+    # `alerted` says that the grid worker and the lead had been warned before this step.
     return {"lead": case.work.lead, "alerted": case.danger.status in _IN_FORCE}

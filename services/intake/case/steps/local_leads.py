@@ -49,6 +49,7 @@ def choose_lead(case: Case, category: Category, *, usual: str | None = None) -> 
 def lacks_lead(case: Case, category: Category) -> bool:
     """Return whether neither the category nor the place gives a case a lead. Always false for a danger."""
     is_unassigned = category.is_unassigned and not case.danger.is_active
+    # The centre stands for "no lead": `choose_lead` returns it if the place has no lead to offer.
     return is_unassigned and choose_lead(case, category, usual=GUIDANCE_CENTRE) == GUIDANCE_CENTRE
 
 
@@ -70,6 +71,10 @@ def find_street_office(case: Case, offices: Iterable[LocalLead]) -> str | None:
 
 
 def _may_show(local: LocalLead, case: Case) -> bool:
+    """Return whether a case lies in a local body's area, and is safe to show to that body.
+
+    It is not safe if it is confidential or a danger, or if its words blame the body.
+    """
     return covers(local, case) and not (
         case.confidential or case.danger.is_active or is_blamed(local, _list_texts(case))
     )

@@ -131,7 +131,7 @@ def _names_staff(case: Case, staff: tuple[str, ...]) -> bool:
 
 
 def _get_new_transcripts(case: Case, before: Case) -> dict[UUID, str]:
-    """Return the transcripts that a step has added, by recording."""
+    """Return the transcripts that a step has added to earlier recordings, by media id."""
     if case.documents is before.documents:
         return {}
     untranscribed = {each.media_id for each in before.documents if not each.transcript}

@@ -33,7 +33,7 @@ _RECENT = sa.text(
 
 
 class LaterMark(msgspec.Struct, frozen=True):
-    """A change of a case's confidentiality; `role` is None if it has ended."""
+    """A change of a case's confidentiality. `role` made the case confidential; None means that it ended."""
 
     case_id: UUID
     role: By | None
@@ -55,7 +55,10 @@ def _find_marker(case: Case) -> By | None:
 
 
 def list_later_marks(database: Database, _context: Context, _query: ListLaterMarks) -> dict[UUID, str | None]:
-    """Return the latest change of confidentiality of each case that has had one recently."""
+    """Return the cases whose confidentiality has changed recently, each with the role that marked it.
+
+    The role is None if the latest change ended the confidentiality.
+    """
     with database.reading() as connection:
         return {row.case_id: row.role for row in connection.execute(_RECENT)}
 

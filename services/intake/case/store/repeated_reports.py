@@ -88,7 +88,10 @@ def join(new: Case, command: ReportCase, uow: UnitOfWork) -> Outcome | None:
 
 
 def _load_own(new: Case, known: _Reports, uow: UnitOfWork) -> Iterator[Case | None]:
-    """Load the reporter's earlier cases that this session may open, since a relative may be using it."""
+    """Load the earlier cases of the same reporter among `known`.
+
+    Cases that this session may not open are left out, because a relative may be using the session.
+    """
     own = (each for by, each in known if by == new.report.reporter_id and uow.principal.may_open(each))
     return map(uow.store(CaseStore).get, own)
 
@@ -147,7 +150,7 @@ class JoinedReports(Store[_Key, _Reports]):
 
 
 def list_joined_keys(command: ReportCase) -> list[_Key]:
-    """Return the key to prefetch for a report that names an incident."""
+    """Return the (incident, grid) key to prefetch for a report that names both, or else no key."""
     return [(command.incident, each) for each in filter_valid_codes(command.grid_code) if command.incident]
 
 

@@ -87,7 +87,11 @@ OF_CASE = (CaseStore, attrgetter("case_id"))
 
 
 def collect_indexed_fields(case: Case) -> terms.IndexedFields:
-    """Return the fields for the search index. The text includes transcripts that have the same readers."""
+    """Return the fields for the search index, with the transcripts of recordings added to the text.
+
+    Transcripts of held recordings, and those in a case with papers, are left out, because fewer people may
+    read them than the text.
+    """
     fields = terms.IndexedFields(**copy_fields(case, terms.IndexedFields._fields))
     held = case.privacy.held.files if case.privacy.held else ()
     spoken = [each.transcript for each in case.documents if each.transcript and each.media_id not in held]

@@ -85,15 +85,16 @@ def get_current_area(uow: UnitOfWork, case: Case) -> Area:
 
 
 def load_staff(uow: UnitOfWork, case: Case) -> tuple[str, ...]:
-    """Return the names of those who would read a case locally."""
+    """Return the names of the staff at a case's place, to check whether its words mention one of them."""
     place = uow.store(PlaceStore).get(case.place.grid)
     return () if place is None else place.staff
 
 
 def list_vacant_roles(uow: UnitOfWork, grid: str, community: str, lead: str | None) -> tuple[Role, ...]:
-    """Return the roles that nobody can take in a case.
+    """Return the roles that nobody at this place can fill for a case's check or return visit.
 
-    If a street office leads it, that includes the clerk, who may not judge the street's work.
+    If the lead is a street office, the clerk counts as vacant too, because a clerk may not judge the work of
+    their own street.
     """
     vacant = load_vacancies(uow).list_roles_at(grid, community)
     unit = None if lead is None or Role.CLERK in vacant else uow.store(DepartmentStore).get(lead)
@@ -185,7 +186,10 @@ def _write(outcome: Outcome, before: Case | None, uow: UnitOfWork) -> Case:
 
 
 def refresh_pages(case: Case, uow: UnitOfWork, *, of_reporter: bool) -> None:
-    """Tell open pages of a change that has no event of its own."""
+    """Publish an event that makes browsers reload a case, after a change that has no event of its own.
+
+    With `of_reporter`, the pages of its reporter and its submitter reload too.
+    """
     event = CaseAmended(
         case_id=case.case_id,
         community=case.place.community,

@@ -27,15 +27,16 @@ _ENDED = frozenset({CaseState.CLOSED, CaseState.ARCHIVED, CaseState.REFUSED, Cas
 
 
 def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: str) -> TicketChange:
-    """Return the changes that a row makes to its ticket. An empty cell removes nothing.
+    """Return the changes that a row of an imported file makes to its ticket. An empty cell removes nothing.
 
-    The row's wording is always included; the caller drops it if nothing in it is new. `answer` is the
-    hotline's reason if it withdrew the case. A return is recorded for a new ticket too, so that a later file
-    does not repeat it.
+    The row's text and address are included even if unchanged; the caller drops them if nothing is new. If the
+    case was withdrawn, `answer` is the reason that was given. When the city sends a ticket back (a return),
+    that is recorded even for a new ticket, so that a later file does not repeat it.
     """
     change = TicketChange(row=row.row)
     sent_back = row.sent_back
     number = row.number
+    # `or None` turns UNSET into None.
     returns = (case.returns or None) if case else None
     if sent_back and answer.startswith(OWN_ANSWER):
         # The district has not sent this ticket back, so any return is the city's.

@@ -15,11 +15,16 @@ from contracts.intake.views.hotline import (
 
 
 def match_row(row: RowWords, known: Mapping[str, TicketCase]) -> RowMatch:
-    """Match a row with a known ticket: by its number, or without the suffix if it is a returned ticket."""
+    """Find the case of a row by its ticket number, and say how the row differs from that case.
+
+    A ticket that the city sends back may have a suffix on its number. Such a row is matched by `row.base`,
+    the number without the suffix.
+    """
     own = known.get(normalise_ticket_number(row.number))
     case = own or known.get(normalise_ticket_number(row.base or ""))
     if case is None:
         return RowMatch()
+    # A withheld excerpt cannot be compared, so the row is taken to be the same matter.
     is_same = case.withheld or _contains(row.text, remove_remarks(case.excerpt))
     # A suffix such as -1 may also number the parts of a ticket. It means a return only if the row says so,
     # or if the same text comes again after a result.
@@ -43,6 +48,8 @@ def remove_remarks(excerpt: str) -> str:
     """
     for length in range(1, len(REMARKS)):
         excerpt = excerpt.removesuffix(REMARKS[:length])
+    # `REMARKS` begins with a line break, which an excerpt of nothing but remarks lacks. One is added for the
+    # search, and `[1:]` takes it off again.
     return f"\n{excerpt}".partition(REMARKS)[0][1:]
 
 

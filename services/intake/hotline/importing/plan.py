@@ -9,7 +9,12 @@ from services.intake.hotline.importing.matching import remove_remarks
 
 
 def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[str]) -> ImportPlan:
-    """Plan a whole file. `known` has the keys of the quoted tickets, and `raised` the digests of dangers."""
+    """Decide which rows of a file count as tickets, and which rows to send in what order.
+
+    A ticket's key is its normalised number, and its owner is the row that is accepted for that key. `known`
+    has the keys of the existing tickets that rows quote. `raised` has the digests of the dangers that were
+    reported before.
+    """
     superseded = _find_superseded(rows)
     owners, faults = _choose_owners([each for each in rows if each.row not in superseded])
     displaced = _find_renumberings(owners.values())
@@ -20,6 +25,7 @@ def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[
     # Until it is displaced, a case is found under its wrong number.
     former = {each.ticket: wrong for wrong, each in displaced.items()}
     secret = {each.row for each in rows if each.confidential}
+    # A row inherits the confidentiality of the rows that it supersedes.
     secret |= {kept for row, kept in superseded.items() if row in secret}
     quotable = {*known, *map(_get_key, rows)}
     urgent = list[PlannedRow]()
@@ -57,13 +63,14 @@ def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[
         superseded=frozenset(superseded),
         confidential=frozenset(secret),
         renumbered={wrong: each.ticket for wrong, each in displaced.items()},
+        # Dangers go first. Rows that quote a ticket go last, so that the quoted one exists by then.
         entries=(*urgent, *sorted(ordinary, key=lambda each: bool(each.quotes))),
         faults=tuple(faults),
     )
 
 
 def _choose_owners(rows: Sequence[RowOutline]) -> tuple[dict[str, RowOutline], list[SheetFault]]:
-    """Return the first faultless row of each ticket by the ticket's key, and the faults of the other rows."""
+    """Accept the first faultless row of each ticket; return these by key, and the other rows' faults."""
     owners: dict[str, RowOutline] = {}
     faults = []
     for each in rows:
@@ -77,7 +84,10 @@ def _choose_owners(rows: Sequence[RowOutline]) -> tuple[dict[str, RowOutline], l
 
 
 def _find_superseded(rows: Sequence[RowOutline]) -> dict[int, int]:
-    """Map each superseded row to the row that replaces it: the last one that returns the same ticket."""
+    """Map the number of each superseded row to that of the row that replaces it.
+
+    If the city has sent a known ticket back, the last row that says so replaces the ticket's other rows.
+    """
     last_returns = {_get_key(each): each for each in rows if each.is_return and each.match.case_id}
     superseded = {}
     for each in rows:
@@ -108,6 +118,7 @@ def _find_renumberings(tickets: Collection[RowOutline]) -> dict[str, Renumbering
 
 
 def _get_other_text(row: RowOutline) -> str | None:
+    """Return the excerpt of the case under the row's ticket number, if the row is about another matter."""
     return (row.with_danger or row.match).other_text
 
 

@@ -42,6 +42,7 @@ def _plan_changes(
         case = known.get(key := normalise_ticket_number(row.number))
         withdrawal = withdrawals.get(case.case_id) if case else None
         changes[key] = plan_change(row, case, query.key, answer=withdrawal.text if withdrawal else "")
+    # Keep a row's wording only if it says something that its case does not have yet.
     reworded = find_changed(database, principal, [each.adding for each in changes.values() if each.adding])
     for key, each in changes.items():
         each.reworded = each.reworded if key in reworded else None

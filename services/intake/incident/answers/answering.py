@@ -88,7 +88,10 @@ def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
 
 
 def take_as_answer(said: Any, uow: UnitOfWork) -> CaseReceipt | None:
-    """Record a return visit or a reopening as the reporter's answer, if its case is merged and finished."""
+    """Treat a return visit or a reopening of a merged report as the answer to "Is it fixed?".
+
+    Returns None, which leaves the command to its usual handler, unless the work on the main case is finished.
+    """
     is_answer = isinstance(said, RecordSatisfied | RecordDissatisfied | ReopenCase)
     if not is_answer or uow.store(Finishes).of(load_for_command(uow, said.case_id)) is None:
         return None

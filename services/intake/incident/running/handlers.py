@@ -306,7 +306,11 @@ def _require_text(text: str, field: str) -> str:
 
 
 def _correct_supply(incident: Incident, command: ChangeIncident) -> Supply:
-    """Return the supply after a change: the chosen one, or the one that only the new title states."""
+    """Return the supply that an incident is about after a change, such as water or power.
+
+    The command's choice comes first, then an outage that the new title states and the old one did not.
+    Otherwise the supply stays.
+    """
     stated = find_stated_outage(command.title)
     newly_stated = stated if stated != find_stated_outage(incident.title) else None
     return command.supply or newly_stated or incident.supply
