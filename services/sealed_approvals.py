@@ -33,9 +33,9 @@ def seal_event(case_id: UUID, approval: Approval | None) -> ApprovalChanged:
 
 
 def open_event(event: ApprovalChanged) -> Approval | None:
-    """Decrypt an event's approval. Raises: UnsealableError.
+    """Decrypt an event's approval; return None if the approval no longer holds. Raises: UnsealableError.
 
-    An event from before the upgrade has none, and is followed by one that has.
+    An event from before approvals were encrypted also gives None. A newer event with the approval follows it.
     """
     if not event.sealed_approval:
         return None

@@ -26,8 +26,9 @@ _SEES_HIDDEN = AUDIENCES[CaseAudience.HIDDEN].sees
 class AccessScope(msgspec.Struct, frozen=True, kw_only=True):
     """The facts of a case that decide who sees it.
 
-    `is_call` is true if the hotline took the report. `is_kept_from_street` marks the alarm of a watch, and a
-    case at a place that nobody has confirmed. Only intake knows these two, so the gateway asks it first.
+    `is_call` is true if the hotline took the report. `is_kept_from_street` is true for the alarm of a watch,
+    and for a case at a place that nobody has confirmed. Only intake can recognise those two kinds of case, so
+    the gateway asks intake first.
     """
 
     grid: str | None
@@ -168,6 +169,7 @@ def get_visibility(principal: Principal) -> Visibility:
 @lru_cache
 def _build_visibility(subject: str, roles: frozenset[str], scope: tuple[tuple[str, str], ...]) -> Visibility:
     principal = Principal(subject=subject, roles=roles, scope=dict(scope))
+    # Grant everything first; `narrow_to` then removes what the caller's roles do not give.
     everything = Visibility(
         district=True,
         community=principal.scope.get("community"),

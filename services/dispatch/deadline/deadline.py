@@ -109,7 +109,7 @@ def sign_by(urgency: Urgency, clock: Clock) -> datetime:
 def compute_answer_time(due_at: datetime, clock: Clock) -> datetime:
     """Return when a community has to answer a street whose own answer is due at `due_at`.
 
-    That is one working day earlier. If that time has passed, it is `due_at`; if that has passed too, it is
+    It is the first of these times that is still ahead: one working day before `due_at`, `due_at` itself, and
     four working hours from now.
     """
     calendar = clock.calendar

@@ -86,7 +86,10 @@ def _may_approve(order: WorkOrder, uow: UnitOfWork) -> bool:
 
 
 def _apply_edit(command: commands.ApproveDraft, uow: UnitOfWork) -> Result:
-    """Return the draft's result, or save a copy with the reviewer's words. Its author stays the handler."""
+    """Return the result to approve: the draft's own or, if the reviewer changed the text, a saved copy.
+
+    The copy still names the draft's author as the one who handed it in.
+    """
     draft = uow.store(Results).get(command.result_id)
     assert draft is not None, "a draft names a stored result"
     if command.text is None or command.text.strip() == draft.text:

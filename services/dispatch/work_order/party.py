@@ -21,10 +21,11 @@ class Passing(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Draft(msgspec.Struct, frozen=True, kw_only=True):
-    """A result that has not left its unit. It waits for review, unless it was sent back with a `reason`.
+    """A result that needs approval before it counts as a party's answer.
 
-    `community` is set if the author works for the community that the order was passed down to.
-    `earlier_by` has the authors of the drafts that it has replaced.
+    It waits for review while `reason` is None; a reviewer who sends it back sets the `reason`. `by` is its
+    author, and `earlier_by` has the authors of the drafts that it has replaced. `community` is set if the
+    author works for the community that the order was passed down to.
     """
 
     result_id: UUID

@@ -17,9 +17,11 @@ def lacks_account(unit: Expression) -> Condition:
 
 
 def is_unattended(code: Expression, community: Expression) -> Condition:
-    """Return the condition that a department has neither an account nor software for an order at a place.
+    """Return the condition that the department `code` has neither an account nor software to answer with.
 
-    Every department that comes with the product has a queue, so software counts once it has taken a step.
+    All communities share one code, so for that code the accounts of `community` count. A queue does not prove
+    that there is software, since every built-in department has one. A department therefore has software only
+    once that software has taken a step on some order.
     """
     unit = sa.case((code == inline(COMMUNITY_WORK), community), else_=code)
     steps = work_order_timeline.alias("by_software")

@@ -178,7 +178,10 @@ def filter_history(
 
 
 def _is_put_off(order: WorkOrder, entries: Iterable[OrderEntry]) -> bool:
-    """Return whether an order is a petition's, and no request for an extension is pending or was denied."""
+    """Return whether the reporter may read an order's requests for an extension.
+
+    That is so only for a petition, and only while no such request is pending or has been denied.
+    """
     is_pending = order.request is not None and order.request.days is not None
     is_denied = any(each.step == Step.DENY_EXTENSION for each in entries)
     return order.restriction.procedure is Procedure.PETITION and not (is_pending or is_denied)

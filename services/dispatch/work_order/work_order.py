@@ -87,7 +87,10 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def passing(self) -> Passing | None:
-        """转派: who works for the leading street. A community loses a case that turns private."""
+        """转派: the community that does the work for the leading street, with its instruction and due time.
+
+        It is None once the case has turned private, which takes the order away from that community.
+        """
         return None if self.restriction.is_private else self.parties[0].passing
 
     @property
@@ -212,12 +215,21 @@ def is_passed_to(principal: Principal, order: WorkOrder) -> bool:
 
 
 def find_answering_party(principal: Principal, order: WorkOrder) -> str | None:
-    """Return the party that the caller answers for: their own unit, or the street that passed it down."""
+    """Return the department code under which the caller answers an order, or None.
+
+    That is the caller's own department or, if the order was passed down to their community, the leading
+    street office.
+    """
     return find_own_party(principal, order) or (order.lead if is_passed_to(principal, order) else None)
 
 
 def find_readable_draft(principal: Principal, order: WorkOrder) -> Draft | None:
-    """Return the draft that the caller may read, as staff of its unit or of the community that wrote it."""
+    """Return the draft of the party that the caller answers for, if the caller may read it.
+
+    A party's own staff read any draft of that party. A community to which a street has passed the order reads
+    only a draft that the community wrote. A department's software reads none, and nobody does once the
+    party's part has ended.
+    """
     party = order.party(find_answering_party(principal, order) or "")
     if party is None or party.draft is None or not party.is_open or principal.account is None:
         return None

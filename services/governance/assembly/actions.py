@@ -19,6 +19,7 @@ _LATE_ENOUGH = datetime.max.replace(tzinfo=UTC)
 def list_actions(assembly: Assembly, by: Role, *, now: datetime) -> tuple[DecisionAction, ...]:
     """Return the steps available to a role, in table order. An appraisal has a screen of its own."""
     upheld = next((each for each in assembly.objections if each.id in assembly.uncorrected), None)
+    # Stand in for what a command would supply, so that the guards judge only the assembly itself.
     facts = GuardInput(
         by=by, now=now, assembly=assembly, held_at=_LATE_ENOUGH, objection=upheld, further=True
     )

@@ -91,6 +91,7 @@ def list_open_steps(hearing: Hearing, *, now: datetime) -> tuple[str, ...]:
     """Return the steps of registration, check-in and opinions that the hearing's state and time allow."""
     facts = GuardInput(by=Role.COMMITTEE, now=now, hearing=hearing)
     refusals = {step: HEARING.refusals(hearing.state, step, facts) for step in _LISTED_APART}
+    # None means that the state or the role rules a step out. Only refusals about time count here.
     return tuple(
         step
         for step, found in refusals.items()

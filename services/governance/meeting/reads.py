@@ -161,9 +161,10 @@ def _build_views(connection: Connection, found: Sequence[Meeting]) -> tuple[Meet
 
 
 def _build_task_view(task: Task, dispute: TaskDispute) -> AgendaTask:
-    """Return a task as an item on an agenda.
+    """Return a disputed task as an item on an agenda.
 
-    A confirmed task is assigned to its community. Withdrawing or funding it is assigned to its department.
+    If the latest ruling has a due date, the item names who must act: the community if the task was confirmed,
+    and otherwise the department, which has to withdraw or fund it.
     """
     assignment = None
     if dispute.rulings and (resolved := dispute.rulings[-1]).due_on:

@@ -23,14 +23,10 @@ def authorize_in_community(principal: Principal, community: str, step: Step, sta
 
 
 def authorize_in_vote(vote: Vote, principal: Principal, step: Step) -> By:
-    """Return the role in which the caller may take a step of a vote.
+    """Return the role in which the caller may take a step of a vote. Raises: Forbidden.
 
     In a round of an election, the election committee takes the place of the residents' committee. In a recall
     that the district leads, the district takes that place. Only the district may void a recall.
-
-    Raises: Forbidden. In a round of an election, the election committee takes the place of the residents'
-    committee, which has no role there. So does the district in a recall that it leads, and only the district
-    voids a recall.
     """
     refuse_own_recall(vote.recalled, principal)
     if vote.subject is Subject.RECALL and step is Step.VOID and not is_district(principal, vote.community):

@@ -103,6 +103,8 @@ class PaperBallots(Journal[ClearBallot]):
 
 
 class _EmptiedBox(NamedTuple):
+    """A box to empty. Its ballots are decrypted and kept if `is_opened`, and otherwise deleted unread."""
+
     vote_id: UUID
     is_opened: bool
 
@@ -113,10 +115,11 @@ class _EmptiedBoxes(Journal[_EmptiedBox]):
     flush_order: ClassVar[int] = 20
 
     def write_many(self, rows: list[_EmptiedBox]) -> None:
-        """Delete the sealed ballots. Those that are opened are first stored with the paper ballots."""
+        """Delete each box's sealed ballots. If the box `is_opened`, store them decrypted first."""
         for vote_id, is_opened in rows:
             if is_opened:
                 ballots = list_secret_ballots(self.connection, vote_id)
+                # Store the paper ballots again too, so that both kinds are shuffled together.
                 direct.execute(self.connection, _DELETE_CLEAR, {"vote_id": vote_id})
                 _insert_shuffled(self.connection, ballots)
             for statement in _EMPTY_BOX:
@@ -135,7 +138,11 @@ def put_sealed(ballot: Ballot, vote: Vote, uow: UnitOfWork) -> None:
 
 
 def open_box(vote_id: UUID, uow: UnitOfWork) -> None:
-    """Open the ballots of a locked vote together, and store them in random order."""
+    """Have a vote's sealed ballots decrypted for good when this unit of work is saved.
+
+    They move from `ballot_box` to `ballot`, shuffled with the paper ballots so that their order reveals no
+    voter. The caller must have locked the vote, so that no ballot arrives meanwhile.
+    """
     uow.store(_EmptiedBoxes).append(_EmptiedBox(vote_id, is_opened=True))
 
 
@@ -145,7 +152,7 @@ def destroy_unopened(vote_id: UUID, uow: UnitOfWork) -> None:
 
 
 def list_secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[ClearBallot]:
-    """Return all of a vote's ballots; the sealed ones are opened in memory only. Raises: VoteKeyMissing."""
+    """Return all of a vote's ballots, decrypting sealed ones in memory only. Raises: VoteKeyMissing."""
     rows = direct.rows(connection, _ALL, {"vote_id": vote_id})
     found = [
         ClearBallot(vote_id, Ballot(id=ballot_id, choice=tuple(choice), nonce=nonce), on_paper)
@@ -153,6 +160,7 @@ def list_secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[ClearB
         if sealed is None
     ]
     if box := [sealed for *_, sealed in rows if sealed is not None]:
+        # An empty key fails like a wrong one.
         key = load_vote_keys().read(vote_id) or b""
         found += [ClearBallot(vote_id, each) for each in _unseal_all(box, vote_id, key)]
     return found
@@ -191,6 +199,7 @@ def destroy_spent_keys(database: Database) -> None:
         # A backup or another process may be destroying it too.
         with suppress(FileNotFoundError):
             age = timedelta(seconds=time.time() - keys.get_path(vote_id).stat().st_mtime)
+            # If the vote is gone or its box was never emptied, count from the time of the key's file.
             unused_for = age if use is None or use.unused_for is None else use.unused_for
             is_needed = use is not None and use.is_needed
             if not is_needed and unused_for >= KEY_GRACE:

@@ -197,9 +197,9 @@ def check_late_change(vote: Vote, before: Polling, after: Polling, *, now: datet
 
 
 def assign_to_mobile_box(vote: Vote, polling: Polling, entitlement: UUID, *, now: datetime) -> Polling:
-    """登记上门投票: put an elector whose ballot was destroyed on a mobile box's list, adding one if needed.
+    """登记上门投票: move an elector whose online ballot was destroyed to the list of a mobile box.
 
-    Raises: Conflict, Invalid.
+    A mobile box is added if the vote has none. Raises: Conflict, Invalid.
     """
     if entitlement not in (vote.destroyed or ()):
         raise Conflict("this elector's online ballot was not destroyed; ask the committee for the mobile box")

@@ -15,7 +15,11 @@ from services.governance.vote.vote import Vote
 
 
 def end_online_voting(vote: Vote, uow: UnitOfWork) -> Vote:
-    """Destroy the online ballots if they are too few, and tell their voters. The caller saves the vote."""
+    """Destroy the online ballots if they are too few, and tell their voters. The caller saves the vote.
+
+    In the returned vote, `destroyed` lists the entitlements whose ballots were destroyed. It is empty rather
+    than None if there are none, which records that this check is done.
+    """
     online = list_voted_online(uow.connection, vote.id)
     if not 0 < len(online) < vote.announced_minimum:
         return replace(vote, destroyed=())

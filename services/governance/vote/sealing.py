@@ -30,7 +30,10 @@ def generate_key() -> bytes:
 
 
 def seal(ballot: Ballot, vote: Vote, key: bytes) -> SealedBallot:
-    """Encrypt a whole ballot, padded to the length of one that chooses every option."""
+    """Encrypt a ballot.
+
+    It is padded to the length of a ballot that chooses every option, so that its size reveals nothing.
+    """
     length = len(msgspec.json.encode(msgspec.structs.replace(ballot, choice=vote.options)))
     cipher = AESSIV(key)
     return SealedBallot(

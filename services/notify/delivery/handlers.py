@@ -71,7 +71,10 @@ def hand_over(database: Database) -> int:
 
 
 def _add_waiting_reminders(due: list[DueDelivery], uow: UnitOfWork) -> list[DueDelivery]:
-    """Add the later reminders of everybody who is due one, so that all are sent together."""
+    """Return `due` with further reminders brought forward, so that a person gets them all in one message.
+
+    Whoever is due a reminder about an order now also gets those that were planned for later.
+    """
     reminders = (each for each in due if each.template in ORDER_REMINDERS and not each.is_repeat)
     people = {each.person for each in reminders if _list_channels_to_try(each)}
     known = {(each.event_id, each.person) for each in due}
@@ -187,6 +190,7 @@ def _combine_reminders(notices: list[Notice]) -> Notice:
     listed = sorted(notices, key=lambda each: (ORDER_REMINDERS.index(each.template), each.notice_id))
     first = listed[0]
     count = len(listed)
+    # The subject counts only the cases that have the same kind of reminder as the first.
     alike = len({each.number for each in listed if each.template == first.template})
     del listed[_LISTED_REMINDERS:]
     return replace(

@@ -317,6 +317,7 @@ def _has_no_approvers(event: NotifiedEvent) -> bool:
 
 
 def _is_for_community(event: NotifiedEvent) -> bool:
+    """Return whether a draft was sent back to a whole community; such an event names no single author."""
     return isinstance(event, dispatch.WorkOrderDraftSentBack) and event.to is None
 
 

@@ -42,9 +42,10 @@ def choose_channels(
 
 
 def choose_repeat_channels(kind: Kind, channels: tuple[DeliveryChannel, ...]) -> tuple[DeliveryChannel, ...]:
-    """Return the channels for a message that has stayed unread; empty if it is not to be repeated.
+    """Return the channels on which to repeat an unread message; empty if it is not to be repeated.
 
-    Registry sends a message once on each channel, so a repeat does nothing unless WeChat has carried it.
+    Only a mandatory message that may have gone by WeChat is repeated, on its other channels. Any other repeat
+    would do nothing, because registry sends a message only once on each channel.
     """
     if kind is not Kind.MANDATORY or DeliveryChannel.WECHAT not in channels:
         return ()

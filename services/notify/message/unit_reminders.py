@@ -39,13 +39,15 @@ class _Key(NamedTuple):
 
 
 class _Unread(NamedTuple):
+    """An unread message, and how many reminders this unit of work has `added` to its count."""
+
     event_id: UUID
     at: datetime
     added: int = 0
 
 
 class UnreadReminders(Store[_Key, _Unread]):
-    """The latest unread reminder about each unit, and how many this unit of work adds to it."""
+    """Each person's latest unread reminder of a template about a department or community."""
 
     # After the messages have been inserted.
     flush_order: ClassVar[int] = 15

@@ -63,7 +63,11 @@ _DELETE_CODE = sa.text(
 
 
 class Withdrawn(NamedTuple):
-    """The logins whose accounts were closed again, and those that have lost their password or a role."""
+    """The logins of the accounts from which access was withdrawn after a restore.
+
+    `closed` were closed again, `passwords` need a new invitation, and `roles` have lost a role or some of its
+    days.
+    """
 
     closed: list[str]
     passwords: list[str]
@@ -163,7 +167,11 @@ def _collect_roles(account: Account, today: date) -> dict[str, Span]:
 
 
 def _narrow(account: Account, known: AccessRecord, today: date) -> Iterator[Appointment]:
-    """Yield an account's appointments without the roles that have ended, and cut to their recorded days."""
+    """Yield a restored account's appointments, limited to what the access record still grants.
+
+    Roles that have ended are dropped, and the others are cut to their recorded days. An appointment is split
+    if its roles then have different days.
+    """
     for each in staff.list_appointments(account):
         if each.is_over(today):
             yield each
@@ -174,6 +182,7 @@ def _narrow(account: Account, known: AccessRecord, today: date) -> Iterator[Appo
         for role in each.roles:
             grant = _hash_role(account, each, role)
             first, last = known.held.get(grant) or (own_first, own_last)
+            # A later first day matters only while it is still ahead.
             first = max(first, own_first) if first > today else own_first
             last = min(last, own_last)
             if grant not in known.ended and first <= last:
@@ -188,6 +197,7 @@ def _narrow(account: Account, known: AccessRecord, today: date) -> Iterator[Appo
 
 
 def _hash_open(account: Account) -> str:
+    """Return the grant that stands for an account's not being closed."""
     return hash_grant("open", account.account_id)
 
 

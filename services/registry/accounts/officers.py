@@ -7,7 +7,7 @@ from services.registry.accounts.staff_reads import list_open_accounts
 
 
 def count_officers(department: str, uow: UnitOfWork) -> int:
-    """Return the number of open accounts that are appointed to a department, today or later."""
+    """Return how many accounts that are not closed are appointed to a department, today or later."""
     today = to_local_day(uow.now)
     return sum(
         any(each.department == department and not each.is_over(today) for each in list_appointments(account))

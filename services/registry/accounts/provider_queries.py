@@ -79,8 +79,9 @@ def _sign_in(database: Database, context: Context, query: SignInByProvider) -> A
 
 
 def _find_owner_id(connection: Connection, owner: LoginAccount | None, query: SignInByProvider) -> UUID:
-    """Return the account whose password or invitation the user has given.
+    """Return the id of the account to which the user's identity at the provider is to be linked.
 
+    That is `owner`, the account whose password the user has given, or else the account of their invitation.
     Raises: LinkNeeded, WrongCredentials, WrongInvitation.
     """
     if owner is not None:

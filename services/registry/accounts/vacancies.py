@@ -38,6 +38,7 @@ def publish_vacancies(database: Database) -> None:
 
 
 def _find_vacancies(connection: Connection) -> VacanciesChanged:
+    """Return the posts that nobody holds today: all places and departments, less those that have staff."""
     today = to_local_day(cell_now(connection))
     staff = [each.as_of(today) for each in list_open_accounts(connection)]
     tiers = {UNKNOWN_PLACE: None} | {row.code: row.tier for row in connection.execute(_PLACES)}

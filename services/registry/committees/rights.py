@@ -19,7 +19,7 @@ def serves(account: Account, community: str, today: date) -> bool:
 
 
 def has_lasting_seat(account: Account, community: str, today: date) -> bool:
-    """Return whether an open account has the committee's role in a community, without an end date."""
+    """Return whether an account is not closed, and is on a community's committee today with no end date."""
     return account.closed_at is None and any(
         _is_seat(each, community) and each.counts_on(today) and not each.last_day
         for each in list_appointments(account)

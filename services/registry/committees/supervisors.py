@@ -86,6 +86,7 @@ def _replace_or_wait(committee: Committee, chosen: Supervisors, uow: UnitOfWork)
     own_recent_entries = present.entered if is_recent and present.recorded_by == chosen.recorded_by else ()
     seated = load_names(uow.connection, present.members).keys() - own_recent_entries
     removed = seated - set(chosen.members)
+    # The chair is the first member of a list.
     replaced_chair = seated.intersection(present.members[:1]) - {chosen.members[0]}
     if removed or replaced_chair:
         return replace(committee, supervisors=replace(present, waiting=chosen))

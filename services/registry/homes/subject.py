@@ -146,7 +146,10 @@ def find_arrivals(stays: Sequence[Stay]) -> dict[UUID, date]:
 
 
 def find_dead_members(stays: Sequence[Stay]) -> set[UUID]:
-    """Return those who died while they lived in a flat, unless all its present residents came later."""
+    """Return the persons who died while living in a flat, and belong to its present household.
+
+    Somebody who died before any of the present residents moved in is left out.
+    """
     first = min(find_arrivals(stays).values(), default=date.min)
     return {each.person_id for each in stays if each.died_here and first <= (each.until or date.max)}
 

@@ -176,7 +176,7 @@ def _apply_budgets(database: Database, channel: Channel, due: list[ClaimedDelive
 
 
 def _rank(delivery: ClaimedDelivery) -> tuple[bool, bool]:
-    """Order urgent messages first, and news last."""
+    """Return a sort key that puts urgent messages first, and optional news last."""
     return not delivery.is_urgent, delivery.notice is not None and not delivery.notice.mandatory
 
 

@@ -41,7 +41,7 @@ class Offices:
         }
 
     def get_place(self, unit: str | None) -> str | None:
-        """Return the street of an office, and any other unit as it is."""
+        """Return the code of a street office's street; any other code is returned unchanged."""
         return self.streets.get(unit or "", unit)
 
     def list_changed_units(self) -> set[str]:

@@ -78,6 +78,7 @@ def _follow_office(
     heir = offices.heirs.get(term.department or "")
     if heir is None:
         return None
+    # The heir is another office or a community. Whoever also has a community follows that community.
     if heir in offices.working and term.community is None:
         return StaffMove(account_id=account.account_id, department=heir)
     return StaffMove(account_id=account.account_id, community=tree.get_heir(term.community or heir))

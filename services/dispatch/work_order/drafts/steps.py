@@ -30,7 +30,10 @@ from services.wording import fit_text
 
 
 def find_passing_refusal(order: WorkOrder, community: str | None = None) -> PassingRefusal | None:
-    """Return why an order cannot be passed down to a community, or to any; None if it can."""
+    """Return why an order cannot be passed down to `community`, or None if it can.
+
+    Without `community`, only the reasons that hold for every community are checked.
+    """
     if order.restriction.is_private:
         return PassingRefusal.PRIVATE
     if order.danger:
@@ -45,6 +48,7 @@ def needs_approval(order: WorkOrder, principal: Principal, approvers: Collection
 
     A community that works for a street always needs approval. A department's software never does.
     """
+    # A caller who is not a party answers for the street that passed the order down.
     if find_own_party(principal, order) is None:
         return True
     if not approvers or principal.account is None or order.is_emergency:
@@ -69,6 +73,7 @@ def pass_down(
     passing = None
     if community is not None:
         passing = Passing(community=community, text=text, answer_by=compute_passed_due(order, due_at, clock))
+    # Taking the work back makes `community` None, which keeps a draft by the street's own staff.
     draft = lead.draft if lead.draft and lead.draft.community == community else None
     passed = apply_row(order, row, parties=order.change_party(order.lead, passing=passing, draft=draft))
     former = order.passing.community if order.passing and order.passing.community != community else None
@@ -150,4 +155,5 @@ def send_back(
 
 
 def _describe_author(draft: Draft) -> dict[str, str]:
+    """Return the timeline detail that names the community that wrote a draft; empty if the party wrote it."""
     return {} if draft.community is None else {"community": draft.community}

@@ -78,6 +78,7 @@ def parse_local_roles(text: str, *, in_community: bool) -> tuple[Role, ...]:
 
 
 def _parse_local_role(post: str, *, in_community: bool) -> Role:
+    """Return the role for one post in a street or a village. Raises: RowError."""
     of_street, of_village = _OF_A_STREET.match(post), _OF_A_VILLAGE.match(post)
     title = post[prefix.end() :] if (prefix := of_street or of_village) else post
     named = _find_named_role(title)
@@ -87,6 +88,7 @@ def _parse_local_role(post: str, *, in_community: bool) -> Role:
         return Role.DEPARTMENT
     if not (in_community or of_village or post.startswith("社区")):
         return Role.DEPARTMENT if named else _parse_role(post, in_department=True)
+    # What remains of a post such as 村长 without its prefix.
     if title in ("", "长"):
         return Role.COMMITTEE
     return Role.CLERK if named else _parse_role(title, in_department=False)

@@ -196,10 +196,11 @@ def _reopen_promise(promise_id: UUID, mistaken: Entry, uow: UnitOfWork) -> None:
 
 
 def _move_visit(found: Entry, corrected: Entry, uow: UnitOfWork) -> Entry:
-    """Move a corrected diary entry to its new household and grid, and return the entry.
+    """Update regular visits after an entry's household or result was corrected.
 
-    If the entry started regular visits, they move with it. If the entry records a visit, the next visit is
-    recomputed for both the old and the new household.
+    `found` is the entry before the correction. If it started regular visits, they move with it. If it records
+    a visit, the next visit is recomputed for both the old and the new household. Return `corrected` with the
+    community and grid of its household.
 
     Raises: UnknownHousehold.
     """
@@ -274,7 +275,10 @@ def _plan_entry_visits(
 def _update_commitments(
     entry: Entry, visits: Commitment | None, promised: Commitment | None, by: Carer, uow: UnitOfWork
 ) -> None:
-    """Record the entry's visit in the household's schedule, and mark its promise as kept."""
+    """Record the entry's visit in the household's regular `visits`, and mark `promised` as kept.
+
+    `promised` is the earlier promise that the entry keeps, not one that it makes.
+    """
     store = uow.store(Commitments)
     if visits is not None:
         if entry.met is not None:

@@ -59,7 +59,7 @@ class Versions(SealedStore[UUID, Version], table=versions, upsert=True):
 
 
 class ActivityCounts(NamedTuple):
-    """The numbers of entries, visits, kept promises, cases and households that one account has recorded."""
+    """How many entries, visits, kept promises, cases and households one account has recorded."""
 
     entries: int
     visits: int
@@ -123,9 +123,10 @@ def list_entries(
     behind: tuple[datetime, UUID] | None,
     limit: int,
 ) -> list[Entry]:
-    """Return entries of the diary, newest first.
+    """Return the diary entries that `reader` may read, newest first.
 
-    A household's diary includes the open entries that name its present members, wherever they lived then.
+    A household's diary also has the entries about its present members from their earlier homes, unless those
+    are confidential or withdrawn. `behind` is the time and id of the previous page's last entry.
     """
     row = entries.c
     wanted = reader.can_read(entries, author=row.written_by)

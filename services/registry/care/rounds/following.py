@@ -126,7 +126,7 @@ def find_present_home(change: PersonChange) -> Home | None:
 def is_back(changes: Sequence[PersonChange], *, has_died: bool, away_for: timedelta) -> bool:
     """Return whether a commitment that a death or a move has ended should resume.
 
-    It does if that was recorded by mistake, or if the person was away only briefly.
+    It should if the death or the move was recorded by mistake, or if the person was away only briefly.
     """
     if has_died:
         return any(each.change is Change.DEATH_UNDONE for each in changes)

@@ -320,7 +320,11 @@ def escalate(commitment: Commitment, *, now: datetime, case_id: UUID) -> Commitm
 
 
 def replace_case(commitment: Commitment, unused_id: UUID, case_id: UUID) -> Commitment:
-    """Return a watch in which `unused_id` is replaced by the id of the case that its alarm has joined."""
+    """Return a watch that refers to `case_id` wherever it referred to `unused_id`.
+
+    `unused_id` was meant for an alarm's own case, but the alarm has joined the existing case `case_id`
+    instead.
+    """
 
     def rename(cases: tuple[UUID, ...]) -> tuple[UUID, ...]:
         return tuple(dict.fromkeys(case_id if each == unused_id else each for each in cases))

@@ -13,7 +13,10 @@ _RESERVED_TEXTS = 5
 
 
 class Budget(NamedTuple):
-    """One recipient may get `limit` messages from `since` on; `reserved` of them are for important ones."""
+    """A limit of messages for one recipient: `limit` of them from the time `since` on.
+
+    The last `reserved` of that limit are kept for important messages; see `hold_back`.
+    """
 
     since: datetime
     limit: int

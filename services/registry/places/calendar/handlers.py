@@ -43,6 +43,7 @@ def fill_year(year: Year, uow: UnitOfWork) -> bool:
 
 
 def _add_december(days: Iterable[date], stored: Iterable[date]) -> tuple[date, ...]:
+    """Return `days` together with those of the `stored` days that are in December, sorted."""
     return tuple(sorted({*days, *(day for day in stored if day.month == DECEMBER)}))
 
 

@@ -188,19 +188,22 @@ class PlaceNames:
         return _prefer_exact(found or self._find_by_code(typed, Tier.COMMUNITY), typed)
 
     def keep_in_street(self, places: list[Place], street: str) -> list[Place]:
-        """Return the communities or grids that lie in the named street, or else in none.
+        """Return those of the communities or grids that lie in the named street.
 
-        A name that no street has says nothing, so all the places are returned.
+        If none does, return those that lie in no street at all. If no street has that name, return all the
+        places.
         """
         named = {each.code for each in find_streets(street, self._streets.values())}
         if not named:
             return places
+        # A grid's street is its community's parent; a community's street is its own parent.
         above = [(each, self._by_code.get(each.parent or "", each).parent) for each in places]
         return [each for each, parent in above if parent in named] or [
             each for each, parent in above if parent not in self._streets
         ]
 
     def _find_with_street(self, typed: str) -> list[Place]:
+        """Return the communities that a text names together with a street, such as `青石镇槐坪村`."""
         text = fold_text(compact(typed))[:_MAX_LENGTH]
         for street in self._streets.values():
             before, name, after = text.partition(_make_street_key(street.name_zh))

@@ -24,10 +24,11 @@ _DISTRICT_BEFORE = re.compile(r"^\w{2,8}?[区县](?=\w{2,}街道|\w{2,}[镇乡])
 
 
 def list_own_streets(name: str, streets: Collection[Place]) -> tuple[str, ...] | None:
-    """Return the code of the street that an office's name refers to, as a tuple.
+    """Return the streets of the street office that has this name, or None if it is no street office's name.
 
-    The tuple is empty if the street is unknown. The result is None if the name is not a street office's.
-    Other bodies have a 办事处 too, so `城关办事处` and `青石镇` count only if they are among the `streets`.
+    The tuple has the code of one street, or is empty if the street is unknown. Short names such as
+    `城关办事处` and `青石镇` count as an office's only if their street is among `streets`, since other bodies
+    have a 办事处 too.
     """
     found = _OFFICE.fullmatch(compact(name))
     if found is None:
@@ -91,6 +92,7 @@ def follow_streets(
 def _find_by_name(
     street: Place, streets: list[Place], departments: Iterable[Department]
 ) -> Department | None:
+    """Return the department that is named as a street's office, preferring one that is not removed."""
     named = (each for each in departments if list_own_streets(each.name_zh, streets) == (street.code,))
     return min(named, key=lambda each: each.removed, default=None)
 

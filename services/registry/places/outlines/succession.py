@@ -24,7 +24,9 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
     own = {code: each for code, each in stored.items() if code in current}
     parts = defaultdict(list, {code: [each] for code, each in own.items()})
     grids = {code: each for code, each in current.items() if each.tier is Tier.GRID}
+    # The outlines of grids that may have changed community, each with its present community.
     moved = [(own[code], each.parent) for code, each in grids.items() if each.parent_since and code in own]
+    # Hand the outlines of ended places to their successors, the most recently ended first.
     for code in sorted(
         stored.keys() - own.keys(), key=lambda each: places[each].valid_to or today, reverse=True
     ):
@@ -40,6 +42,7 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
     points = [(_find_inner_point(each), community) for each, community in moved]
     communities = [code for code, each in current.items() if each.tier is Tier.COMMUNITY]
     for code in communities:
+        # A community's outline must cover a moved grid exactly if that grid now belongs to it.
         is_outdated = any(_covers(parts[code], point) != (owner == code) for point, owner in points)
         if is_outdated:
             of_grids = [parts[key] for key, each in grids.items() if each.parent == code]

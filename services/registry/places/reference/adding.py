@@ -111,6 +111,7 @@ class Tree:
         ]
 
     def _index(self, place: Place, typed: str | None = None) -> None:
+        """Make a place findable by name: a community in the whole district, a grid in its community."""
         if place.tier is Tier.STREET:
             self.streets[place.code] = place
         elif place.tier is Tier.COMMUNITY:

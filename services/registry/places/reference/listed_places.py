@@ -21,11 +21,11 @@ _FIRST_GRID = "第一网格"
 def build_places(
     entries: Sequence[Entry], tree: Tree, progress: Progress = iter_without_progress
 ) -> dict[Place, int]:
-    """Return the places that a list adds, numbers or moves to another street, each with its row.
+    """Return the places that a list adds or changes, each with its row.
 
-    A list without grids gives one to each community that has none, for its buildings and its worker.
-
-    Raises: ReferenceDataError.
+    A change gives a place its official number, or moves a community to another street. If the list has no
+    grids, each community without a grid gets one, for its buildings and its worker. Raises:
+    ReferenceDataError.
     """
     district = tree.require_district("the file")
     own = _keep_own(entries, district)
@@ -54,8 +54,11 @@ class _Builder:
     def __init__(self, tree: Tree, district: Place, entries: Sequence[Entry]) -> None:
         self._tree, self._district = tree, district
         self.found: dict[str, tuple[Place, int]] = {}
+        # The official number that the list gives each place, by the place's code.
         self._numbers: dict[str, str] = {}
+        # For each street, the official numbers that its villages' numbers imply for it.
         self._implied = defaultdict[str, set[str | None]](set)
+        # The parent for each text in the column of streets; an empty cell means the district.
         self._parents: dict[str | None, Place] = {None: district, "": district}
         # For each community's name, the streets under which the list has it.
         self._listed = defaultdict[str, set[str]](set)
@@ -120,12 +123,13 @@ class _Builder:
         return self._get(Tier.COMMUNITY, parent, name, row)
 
     def _find_moved(self, entry: Entry, name: str, others: list[Place]) -> Place | None:
-        """Return the existing community that a row moves to another street; None if the row is a new one.
+        """Return the existing community that a row moves to another street; None if the row adds a new one.
 
-        A community of the same name is the same one if it has the row's number, or has no street yet. If it
-        lies in a street that the list does not mention, it is a different one.
+        `others` are the communities with the row's name. One of them is the row's community if it has the
+        row's official number, or has no street yet. One in a street that the list does not mention is a
+        different community.
 
-        Raises: ReferenceDataError if the list leaves it open.
+        Raises: ReferenceDataError if the list does not show which is the case.
         """
         listed = self._listed[make_community_key(name)]
         unlisted = [each for each in others if each.parent not in listed]

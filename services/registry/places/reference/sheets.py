@@ -16,10 +16,10 @@ _MAX_ROWS, _MAX_CATEGORIES = 10_000, 2000
 
 
 class Sheet(NamedTuple):
-    """A file that has been read.
+    """A file of reference data that has been read.
 
-    `holds` is its kind, or None for a table with codes. `table` is None while its columns are still to be
-    matched.
+    `holds` says what the file lists; it is None for a table with codes. `match` pairs the file's columns with
+    the expected ones. `table` has the rows, and is None while the user still has to settle that match.
     """
 
     holds: ReferenceSheet | None
@@ -41,6 +41,10 @@ def read_sheet(content: bytes, choice: TableChoice = NO_CHOICE, holds: Reference
 def _recognise(
     content: bytes, choice: TableChoice, holds: ReferenceSheet | None
 ) -> tuple[ReferenceSheet | None, Match]:
+    """Return what a file lists, as in `Sheet.holds`, and the match of its columns. Raises: InvalidFile.
+
+    If the caller states the kind in `holds`, the file is read as that kind even if it fits badly.
+    """
     match_with = partial(match_file, content, choice=choice, remembered={}, max_rows=_MAX_ROWS)
     for kind, layout, fits in (
         (ReferenceSheet.CATEGORIES, categories.LAYOUT, categories.is_category_sheet),

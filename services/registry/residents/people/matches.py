@@ -28,9 +28,10 @@ class Matches(NamedTuple):
 
 
 def find_by_name_and_number(connection: Connection, places: Iterable[str], folded: str) -> Matches:
-    """Return the persons who match both the name and the number in a folded text, or else either.
+    """Return the persons whom a folded text means by a name, a phone or identity number, or both.
 
-    Names are sought within the places, and numbers everywhere.
+    If somebody matches both, only those are returned. Otherwise the holders of the number come before the
+    matches by name. Names are sought within `places`, and numbers everywhere.
     """
     named = find_by_name(connection, places, NUMBER.sub("", folded))
     holders = [each for number in NUMBER.findall(folded) for each in _find_by_number(connection, number)]

@@ -28,6 +28,7 @@ def name_entitlements(
         entries = [
             each
             for each in repository.find_entries(uow.connection, query.roll_id, query.givers)
+            # An entitlement without givers must be the caller's own.
             if set(each.electors).issuperset(query.givers[each.entitlement_id] or [principal.account])
         ]
         names = repository.load_names(uow.connection, entries)

@@ -88,7 +88,10 @@ class Matcher:
         return _choose_match(self._settle(next(filter(None, found), []), feature), label)
 
     def _settle(self, found: list[Place], feature: Feature) -> list[Place]:
-        """Return the places that lie in the street which a feature or its folder names."""
+        """Narrow the places that match a feature to those in the street that the feature names.
+
+        The names of its folders are used as street names too, but only if several places match.
+        """
         for street in (*_get_values(feature, _STREET), *(feature.folders if len(found) > 1 else ())):
             found = self._names.keep_in_street(found, street)
         return found

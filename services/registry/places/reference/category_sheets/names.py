@@ -35,7 +35,7 @@ def guess_procedure(names: Sequence[str]) -> Procedure:
 
 
 def is_personal(names: Sequence[str]) -> bool:
-    """Return whether a category is about somebody's means, health or family."""
+    """Return whether a category's own name or its nearest group's is about means, health or family."""
     return any(map(_PERSONAL.search, names[-2:]))
 
 
@@ -47,6 +47,7 @@ def is_private(names: Sequence[str]) -> bool:
 def is_renamed(old: str, new: str) -> bool:
     """Return whether two names are so alike that they mean the same."""
     one, other = _list_pairs(old), _list_pairs(new)
+    # Alike means that they share more than half of their pairs of adjacent characters, on average.
     return old == new or 4 * len(one & other) > len(one) + len(other)
 
 

@@ -35,7 +35,11 @@ def is_built_in(category: Category, standard: Mapping[str, Category]) -> bool:
 
 
 def list_choices(choices: CategoryChoices, standard: Mapping[str, Category]) -> dict[str, CategoryChoice]:
-    """Return the choices by code. A category that is given a purpose resembles the standard one for it."""
+    """Return the user's choices by category code.
+
+    A category that the user has picked for a purpose gets the standard category of that purpose as
+    `resembles`, unless the user has chosen another.
+    """
     found = dict(choices.items)
     for purpose, code in choices.purposes.items():
         own = found.get(code, CategoryChoice())

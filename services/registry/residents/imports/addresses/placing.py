@@ -104,7 +104,11 @@ def _rank_by_missing_parts(wanted: _Wanted) -> tuple[bool, ...]:
 def _find_area(
     areas: Areas, own: str | None, named: tuple[str, ...], written: Written
 ) -> tuple[str | None, str | None]:
-    """Return the community and grid that a row names. `named` are the communities found in its address."""
+    """Return the codes of a row's community and grid; each is None if the row does not settle it.
+
+    `own` is the only community that the import may fill, if it is limited to one. `named` are the communities
+    found in the row's address; a cell for the community overrides them. Raises: _Unplaced.
+    """
     street = written.street[:MAX_ADDRESS_CHARS]
     if written.community:
         found = areas.names.find_communities(written.community[:MAX_ADDRESS_CHARS])

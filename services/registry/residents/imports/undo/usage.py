@@ -133,5 +133,5 @@ def find_used_places(connection: Connection, codes: Collection[str]) -> set[str]
 
 
 def find_last_parts(connection: Connection, buildings: Collection[str]) -> set[str]:
-    """Return one building to keep for each check that would otherwise lose all its buildings."""
+    """Return those of the `buildings` that must stay, so that no canvass loses all of its buildings."""
     return set(connection.scalars(_LAST_PARTS, {"buildings": list(buildings)}))
