@@ -100,10 +100,10 @@ class _Spelling(NamedTuple):
 
 
 class _Context(NamedTuple):
-    """The text on both sides of a name.
+    """The text `before` and `after` a place name, and what its neighbouring names say.
 
-    `above` are the places named directly before it, and `confirmed` the towns of the village named directly
-    after it.
+    `above` has the codes of the place that is named directly before it. `confirmed` has the codes of the
+    towns that contain the village named directly after it.
     """
 
     before: str
@@ -124,6 +124,7 @@ class AreaNames:
             if place.tier == Tier.STREET:
                 self._towns.add(place.code)
             if place.tier == Tier.DISTRICT:
+                # Keep only the end, such as 青石县, since the full name may begin with its city.
                 self._district.add(name[-3:])
             elif place.tier in _ENDINGS:
                 for each, spelling in dict(_list_spellings(name, place)).items():
@@ -239,6 +240,7 @@ class AreaNames:
         return len(stem) > _USUAL_LENGTH and bool(_ADDRESS.search(before) or self._follows_district(before))
 
     def _follows_district(self, before: str) -> bool:
+        """Return whether `before` ends with the district's name, with or without its 县 or 区."""
         return any(before.endswith((each, each[:-1])) for each in self._district if len(each) > _USUAL_LENGTH)
 
     def _is_foreign(self, spelling: _Spelling, context: _Context, *, strictly: bool) -> bool:
@@ -258,6 +260,7 @@ class AreaNames:
 
 
 def _list_spellings(name: str, place: PlaceView) -> Iterator[tuple[str, _Spelling]]:
+    """Yield each way in which people write a place's name, with the form of that spelling."""
     tier = Tier(place.tier)
     stem = found[1] if (found := _OFFICIAL[tier].fullmatch(name)) else name
     # 杏岭村村委会 is the committee of 杏岭村, and 青石街社区 is also called 青石社区.
@@ -283,7 +286,10 @@ def _differ_once(one: str, other: str) -> bool:
 
 
 def _prefer_towns(spellings: list[_Spelling]) -> frozenset[str]:
-    """Return the codes for a name. If a town and a village share it, the town is meant."""
+    """Return the codes of the places that a name means: the towns if there are any, else the villages.
+
+    A village that is written like a town (槐坪乡) gives the town that it lies in.
+    """
     towns = {each.place.code for each in spellings if each.place.tier == Tier.STREET}
     villages = {
         each.place.parent if each.form is _Form.FORMER_TOWN else each.place.code for each in spellings
@@ -292,6 +298,7 @@ def _prefer_towns(spellings: list[_Spelling]) -> frozenset[str]:
 
 
 def _find_role(context: _Context) -> Role:
+    """Return whether the words around a name make it the place of the matter, a home, or neither."""
     before, after, *_ = context
     home = _HOME.search(before)
     matter = _MATTER.search(before)

@@ -16,7 +16,10 @@ def fetch_bulletin(since: date, until: date) -> Bulletin:
 
 
 def fetch_place_names() -> dict[str, str]:
-    """Return the names of the places above a grid, by code; a namesake's begins with its street."""
+    """Return the names of the district, the streets and the communities, by code.
+
+    If communities share a name, each name begins with that of its street.
+    """
     return {
         each.code: f"{each.qualifier or ''}{each.name_zh}"
         for tier in (Tier.DISTRICT, Tier.STREET, Tier.COMMUNITY)

@@ -129,7 +129,11 @@ def _collect_values(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, 
 
 
 def _name_wider_place(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, Name | None]:
-    """Return the corrected names for a case without a grid, which stores its wider place in both fields."""
+    """Return the names to override for a case that is placed only in an area wider than a grid.
+
+    Such a case stores that area's code as both its grid and its community. It gets no grid name, and the
+    district is named `WHOLE_DISTRICT`. For any other case the result is empty.
+    """
     if not case.grid or case.grid != case.community:
         return {}
     is_district = names.get(build_label_key(case.community)) == WHOLE_DISTRICT
@@ -142,6 +146,7 @@ def _format(row: Mapping[str, object], column: str, export: ExportView) -> str:
         value = value.zh if export.language is Language.ZH else value.en
     text = format_cell(value, plain_codes=export.plain_codes)
     is_misread = column != "number" and _NOT_A_NUMBER.fullmatch(text)
+    # A trailing tab makes a spreadsheet keep the cell as text.
     return f"{text}\t" if is_misread and not export.plain_codes else text
 
 

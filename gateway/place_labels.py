@@ -17,10 +17,10 @@ def build_label_key(code: str) -> str:
 
 
 def index_place_labels(places: Iterable[PlaceView]) -> dict[str, Name]:
-    """Return the labels that differ from a place's name, and a name for the unknown place.
+    """Return the labels that differ from a place's name, by `build_label_key`, and the unknown place's name.
 
-    Village names repeat across towns, so a label begins with the parent place. A village's only grid gets
-    the village's label.
+    Village names repeat across towns, so a label begins with the parent place, as in `town › village`. A
+    village's only grid gets the village's label.
     """
     by_code = {each.code: each for each in places}
     grids = Counter(each.parent for each in by_code.values() if each.tier == Tier.GRID and not each.valid_to)

@@ -97,6 +97,7 @@ class PlaceNames:
         return PlaceMention(code=found.code, source=source, start=start, end=end)
 
     def _contains(self, outer: str | None, inner: str) -> bool:
+        """Return whether the place `inner` is `outer` or lies in it; None stands for the whole district."""
         return outer is None or outer in self._list_with_ancestors(inner)
 
     def _choose_area(
@@ -123,7 +124,11 @@ class PlaceNames:
         return Reading(code, at, first.words), first.role
 
     def _group(self, mentions: Sequence[Iterable[Mention]], within: str | None) -> list[tuple[int, Mention]]:
-        """Resolve ambiguous names by the unambiguous ones, and merge each list of names into one mention."""
+        """Return the mentions inside `within`, each with the index of its text.
+
+        An ambiguous name keeps the places that are, or lie in, a place which is named unambiguously; if there
+        are none, it keeps all. Names that are listed together become one mention.
+        """
         named = [(at, each) for at, found in enumerate(mentions) for each in found]
         certain = {code for _, each in named if len(each.codes) == 1 for code in each.codes}
         groups: list[tuple[int, Mention]] = []
@@ -149,6 +154,7 @@ class PlaceNames:
         return next(Reading(code, at, words) for at, (words, named) in mentions if named & codes)
 
     def _to_area(self, code: str) -> str:
+        """Return a building's grid, and any other place's code unchanged."""
         return get_grid_code(self._places[code]) if code in self._places else code
 
     def _find_common_ancestor(self, codes: Iterable[str]) -> str | None:

@@ -102,7 +102,7 @@ class SessionRepository(Protocol):
         """Store a session's new place after a reorganisation or a change in the register."""
 
     def list_of_account(self, account_id: str) -> Sequence[Session]:
-        """Return a person's open sessions, excluding department tokens."""
+        """Return a person's sessions that have not ended, excluding department tokens."""
 
     def revoke_staff(self, account_id: str) -> None:
         """End all sessions of a person's account."""

@@ -143,7 +143,11 @@ class Sessions:
         return postponed
 
     def add_private_cases(self, session: Session, case_ids: Sequence[UUID | str]) -> None:
-        """Add to `Principal.private_cases` of a limited session. Beyond a maximum, the earliest drop out."""
+        """Let a session that began by a window code or a shared phone open these private cases too.
+
+        The session keeps a limited number of ids, so the earliest may drop out. See
+        `Principal.private_cases`.
+        """
         key = WINDOW if WINDOW in session.scope else DEVICE_CASES
         added = [*map(str, case_ids)]
         earlier = [each for each in session.scope[key].split() if each not in added]

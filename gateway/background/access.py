@@ -10,7 +10,10 @@ from gateway.background.eraser import ask_as_system
 
 
 def record_access(sessions: SqlSessions, rpc: Rpc) -> None:
-    """Send the tokens and the marks of confidentiality to registry, which adds the accounts."""
+    """Have registry update the access record, by which a restore withdraws access that has ended.
+
+    This sends the valid tokens and the cases that were marked confidential later; registry adds the accounts.
+    """
     at = datetime.now(UTC)
     marks = ask_as_system(rpc, ListLaterMarks())
     ask_as_system(rpc, RecordAccess(at=at, tokens=tuple(sessions.list_grants()), marks=marks))

@@ -7,6 +7,9 @@ from gateway.background.eraser import ask_as_system
 
 
 def copy_doors(rpc: Rpc) -> None:
-    """Give intake the homes that it lacks. Raises: the errors of RPC if a service does not answer."""
+    """Copy the new homes of applicants who have moved from registry into their applications in intake.
+
+    Raises: the errors of RPC if a service does not answer.
+    """
     if moved := ask_as_system(rpc, ListMovedApplicants()):
         ask_as_system(rpc, NoteApplicantHomes(homes=ask_as_system(rpc, LocateHomes(person_ids=moved))))

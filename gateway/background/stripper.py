@@ -32,14 +32,21 @@ RETURNING kind, original_path, shown_path
 
 
 def strip_files(database: Database, storage: Storage, rpc: Rpc) -> None:
-    """Strip every file that intake has queued. Raises: the errors of RPC if it does not answer."""
+    """Remove the position and the device from every upload that intake has queued for that.
+
+    Each request reports the files that the previous round has finished, and claims the next ones. Intake
+    hands out a failed file again later. Raises: the errors of RPC if intake does not answer.
+    """
     stripped: tuple[UUID, ...] = ()
     while due := ask_as_system(rpc, ClaimFilesToStrip(stripped=stripped)):
         stripped = tuple(each for each in due if _try_to_strip(each, database, storage))
 
 
 def _try_to_strip(media_id: UUID, database: Database, storage: Storage) -> bool:
-    """Strip one upload, and return whether nothing is left to do."""
+    """Remove an upload's position from its row, and its position and device from the stored original.
+
+    Return False if that has failed and must be tried again. A missing upload counts as done.
+    """
     with database.autocommitting() as connection:
         upload = connection.execute(_FORGET_POSITION, {"media_id": media_id}).one_or_none()
     if upload is None or upload.kind not in {MediaKind.PHOTO, MediaKind.VIDEO}:

@@ -30,7 +30,10 @@ _CHARTED, _NAMED, _RISING = 8, 3, 2
 
 
 def build_fields(bulletin: Bulletin) -> Fields:
-    """Return every field. None of them depends on when the file is written."""
+    """Return the values that a template can use, by their Chinese names.
+
+    None of them depends on when the file is written.
+    """
     table_numbers = count(1)
     fields: Fields = _clean(
         _describe_period(bulletin)
@@ -126,7 +129,10 @@ def _describe_sources(bulletin: Bulletin) -> Fields:
 
 
 def _describe_labels(counts: Sequence[LabelCount], subject: str) -> list[Fields]:
-    """Return the city's labels; none if it gives none at all."""
+    """Return the counts by the city's label; an empty list if the city has labelled no ticket.
+
+    `subject` says what is labelled, and completes the name of the row for tickets without a label.
+    """
     if not any(each.label for each in counts):
         return []
     return [{"名称": each.label or wording.UNLABELLED + subject, "件数": each.reported} for each in counts]

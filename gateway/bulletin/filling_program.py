@@ -74,6 +74,7 @@ def _check_package(content: bytes) -> None:
 
 
 def _is_fetched(link: Any) -> bool:
+    """Return whether Word would load a relationship's target from elsewhere when it opens the document."""
     is_external = link.get("TargetMode") == "External" and not link.get("Type").endswith("/hyperlink")
     return is_external and not _LOCAL.match(link.get("Target"))
 
@@ -123,6 +124,7 @@ def _draw_chart(parts: dict[str, bytes], chart: Chart) -> dict[str, bytes]:
             drawn = list(root.iter(qn("c:ser")))
             for series in drawn[len(chart.series) :]:
                 series.getparent().remove(series)
+            # In the workbook, column A has the names, B and C the series, and row 1 the titles.
             for series, column, (title, values) in zip(drawn, "BC", chart.series, strict=False):
                 last = max(len(values), 1) + 1
                 _set_cells(series.find(qn("c:tx")), "str", f"${column}$1", [title])
@@ -170,6 +172,7 @@ def _try_to_fill(job: Job) -> Filled | Fault:
         fault: Fault = error.args[0]
         return fault
     except UndefinedError as error:
+        # Jinja quotes the missing name last in its message.
         name = re.findall(r"'([^']*)'", str(error)) or [""]
         return Fault(cause="unknown_field", text=name[-1][:_EXCERPT_LENGTH])
     except MemoryError:

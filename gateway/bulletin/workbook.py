@@ -75,6 +75,7 @@ def _list_totals(bulletin: Bulletin) -> Iterator[Table]:
     ]
     yield "总体情况", ("期间", "时段", "有效诉求", *_list_rate_headings(*RATES.values())), rows
     counts = [(name, getattr(bulletin.volume, field)) for field, name in _VOLUME.items()]
+    # The row of valid reports goes after those of the received, merged and cancelled ones.
     yield "受理情况", ("项目", "件数"), [*counts[:3], ("有效诉求", bulletin.results.reported), *counts[3:]]
 
 
@@ -207,6 +208,6 @@ def _list_share(share: Share) -> Row:
 
 
 def _to_percent(part: int, whole: int) -> Percent | None:
-    """Return a share as the bulletin prints it; a spreadsheet would round it up."""
+    """Return a share rounded down, as the bulletin prints it. A spreadsheet might round it up."""
     permille = wording.to_permille(part, whole)
     return None if permille is None else Percent(permille / 1000)

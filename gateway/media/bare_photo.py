@@ -31,6 +31,7 @@ def _iter_segments(jpeg: bytes) -> Iterator[bytes]:
         is_scan = found[0] == _SCAN
         found = _MARKER.search(jpeg, end)
         if is_scan:
+            # The length of a scan covers only its header; its data run on to the next marker.
             end = found.start() if found else len(jpeg)
         yield jpeg[start:end]
 
@@ -40,13 +41,15 @@ def _build_segment(marker: bytes, content: bytes) -> bytes:
 
 
 def _copy_jpeg(jpeg: bytes, exif: bytes) -> bytes:
+    """Return a JPEG with the same pixels and colours, and with `exif` in place of all its metadata."""
     segments = list(_iter_segments(jpeg))
+    # The two zero bytes give the thumbnail a size of 0 by 0.
     jfif = [_build_segment(_APP0, found[1] + bytes(2)) for each in segments if (found := _JFIF.match(each))]
     return b"".join((_START, *jfif, _build_segment(_APP1, exif), *filter(_NEEDED.match, segments), _END))
 
 
 def main(photo: str, bare: str) -> None:
-    """Copy a photo."""
+    """Copy the file `photo` to `bare`, with no metadata but its orientation and colours."""
     from pillow_heif import options, register_heif_opener  # noqa: PLC0415 - the gateway does not load it
 
     # Each thread would need address space, which is limited.

@@ -191,7 +191,7 @@ def _find_place(form: Form, point: Point | None) -> str | None:
 
 
 def _find_mention(address: str, text: str, *, within: str | None) -> PlaceMention | msgspec.UnsetType:
-    """Return a place that the words name inside the stated one."""
+    """Return a place that the address or the text names inside the place `within`; UNSET if there is none."""
     names = app_services().place_names.get()
     parts = {MentionSource.ADDRESS: address, MentionSource.TEXT: text}
     return (names and names.find_mention(parts, within=within)) or msgspec.UNSET

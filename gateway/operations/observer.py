@@ -143,7 +143,11 @@ class Observer:
 
 
 def _describe(rule: Rule, alerts: Sequence[Alert], at: datetime, *, notice: timedelta) -> Problem | None:
-    """Return a rule's problem, with the subjects for which the rule fires or, if none, is pending."""
+    """Return the problem that a rule's alerts amount to, or None.
+
+    It lists the subjects whose alerts have lasted long enough to fire. If there are none, an urgent rule
+    gives an early warning about those whose alerts have lasted for `notice`.
+    """
     fires = [each for each in alerts if at - each.active_at >= rule.after]
     early = [each for each in alerts if rule.urgent and at - each.active_at >= notice]
     # Several queues may belong to one department or service.

@@ -95,6 +95,7 @@ def describe_broker(probes: Sequence[Probe], samples: Sequence[Sample], now: dat
     uptime = values.get(_BROKER_UPTIME)
     return Probe(
         process=BROKER,
+        # If neither a process nor Prometheus says anything about the broker, it counts as up.
         up=any(connected) or bool(values.get(UP, not connected)),
         health={
             "messages": not any(map(values.get, BROKER_ALARMS)),

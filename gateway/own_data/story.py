@@ -33,7 +33,7 @@ class StoryStep(NamedTuple):
 
 
 class Story(NamedTuple):
-    """A case's report, its steps, and the `details` that neither of them has."""
+    """The lines that tell a case: what was reported, the steps, and as `details` all remaining facts."""
 
     report: list[str]
     steps: list[StoryStep]

@@ -42,6 +42,10 @@ def locate_and_check_report(report: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _locate(report: Mapping[str, Any]) -> GridFound:
+    """Return a report's grid and place. A grid that the report states comes first.
+
+    Otherwise a grid worker's report stays in their own grids: in the one that is found, or else in the first.
+    """
     own = principal().grids if principal().has(Role.GRID_WORKER) else ()
     known = report.get("grid") or (own[0] if len(own) == 1 else None)
     found = _find(report, is_grid_known=bool(known))
@@ -62,7 +66,11 @@ def _is_danger(report: Mapping[str, Any]) -> bool:
 
 
 def _mention_place(report: Mapping[str, Any], *, home: str | None) -> dict[str, PlaceMention]:
-    """Return the field for the place that a report's words name, unless the reporter's `home` lies there."""
+    """Return the command's field `mention`, an unconfirmed place, or no field.
+
+    `home` is the reporter's grid, if the report was placed only by that. The place that the words name is
+    then mentioned only if they contradict `home`; if they do not, a danger gets `home` itself as its mention.
+    """
     names = app_services().place_names.get()
     address, text = _get_place_texts(report)
     mention = names and names.find_mention({MentionSource.ADDRESS: address, MentionSource.TEXT: text})

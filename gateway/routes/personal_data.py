@@ -43,9 +43,10 @@ def collect_own_data(*, with_cases: bool = True) -> OwnData:
 
 
 def collect_data_for_handout(person_id: UUID, reason: str) -> OwnData:
-    """Collect a person's data for a clerk, after registry has logged the access.
+    """Collect a person's data for a clerk to hand out, after registry has logged the access.
 
-    It has no trace of a case that the clerk may not read. Raises: RemoteRefusal.
+    The result has no trace of a case that is confidential or that the clerk may not read. Raises:
+    RemoteRefusal.
     """
     record = send_query(HandOutRecord(person_id=person_id, reason=reason))
     with _on_behalf_of(person_id):
@@ -104,13 +105,20 @@ def _on_behalf_of(person_id: UUID) -> Iterator[None]:
 
 
 def _find_readable(case_id: UUID) -> CaseView | None:
-    """Return a case if the caller may read all of it. A withheld address is ignored: it is usually home."""
+    """Return the caller's view of a case, or None if the case or a part of it is withheld from the caller.
+
+    A withheld address does not count, since it is usually the home of the person whose data is handed out.
+    """
     view = _find(GetCase(case_id=case_id))
     return view if view and set(view.withheld_parts or ()) <= {CasePart.PLACE} else None
 
 
 def _limit_to_view(report: OwnReport, seen: CaseView) -> OwnReport:
-    """Reset the optional fields that differ in the clerk's view, such as merged confidential reports."""
+    """Remove from a person's report what the clerk who hands it out may not see.
+
+    `report` was read as the person, and `seen` is the same case read as the clerk. Each optional field in
+    which they differ is reset to its default, such as one that lists merged confidential reports.
+    """
     optional = (each for each in fields(CaseView) if not each.required)
     differing = (each for each in optional if getattr(report, each.name) != getattr(seen, each.name))
     return replace(report, **{each.name: each.default for each in differing})
@@ -140,6 +148,7 @@ def _read_report(view: CaseView) -> OwnReport:
     record = _read_record(view)
     shown = asdict(view)
     shown |= {"address": view.address or "", "meaning": view.traits and view.traits.meaning}
+    # A merged report takes its rating from the outcome that its reporter sees.
     if record.outcome is not None and record.outcome.fixed is not None:
         shown |= {"resolved": record.outcome.fixed, "score": record.outcome.score}
     files = tuple(each.media_id for each in record.evidence if each.stage == "report")
@@ -147,6 +156,7 @@ def _read_report(view: CaseView) -> OwnReport:
 
 
 def _read_joined(joined: JoinedReport) -> JoinedCase:
+    """Return a joined case with its record; if the case itself is hidden, with at most its proceeding."""
     view = _find(GetCase(case_id=joined.case_id))
     record = (
         _read_record(view) if view else CaseRecord(proceeding=_find(GetProceeding(case_id=joined.case_id)))

@@ -52,9 +52,9 @@ def open_private_matters(body: dict[str, Any]) -> Response:
 
 
 def _find_opened_cases(code: str) -> list[UUID]:
-    """Return the cases that a code opens. Withheld ones come last, since a session keeps only the last ids.
+    """Return the caller's cases that a code unlocks: one for a case's code, and all for a window code.
 
-    Raises: Invalid.
+    The cases that are withheld so far come last, since a session keeps only the last ids. Raises: Invalid.
     """
     own = [each.case_id for each in reversed(fetch_reports(require_account_id(principal())))]
     codes, last_sign_out = app_services().case_codes, caller().session.last_sign_out

@@ -72,7 +72,10 @@ def parse_month_period(month: str) -> tuple[date | None, date | None]:
 
 
 def _name_rows_above(words: Words, scope: str, streets: Iterable[PlaceView]) -> dict[str, str]:
-    """Return the names of the rows for places above a scope's level, by their codes."""
+    """Return names, by place code, for the rows of cases that are placed less exactly than `scope`.
+
+    In a table of communities, for example, a case may have only a street, only the district, or no place.
+    """
     if scope not in (Tier.STREET, Tier.COMMUNITY):
         return {}
     districts = send_query(ListPlaces(tier=Tier.DISTRICT, ended=True))

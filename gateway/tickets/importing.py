@@ -302,9 +302,10 @@ def _has_bad_phone(ticket: TicketRow) -> bool:
 def _note_callers(
     tickets: Sequence[TicketRow], command_ids: Mapping[int, UUID], faults: list[SheetFault]
 ) -> dict[int, UUID]:
-    """Record callers with registry, if need be without their names, and return their ids by row.
+    """Record the tickets' callers with registry, and return their ids by row.
 
-    An invalid number is added to `faults` but does not stop the import. Cities often mask the number, and the
+    A caller whom registry refuses is sent again without the name. If that fails too, the phone number is
+    invalid. It is added to `faults` but does not stop the import: cities often mask the number, and the
     ticket must still be handled.
     """
     noting, callers = {}, {}

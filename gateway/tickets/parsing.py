@@ -89,6 +89,7 @@ def read_history(lines: Iterable[Line], find: _Finder) -> tuple[list[HistoricalC
 
 
 def _read_key(line: Line, seen: Container[str]) -> str:
+    """Return a row's normalised ticket number. Raises: _FaultyRowError, also if that is among the `seen`."""
     number = _read_number(line)
     if (key := normalise_ticket_number(number)) in seen:
         raise _FaultyRowError(SheetCause.REPEATED, number)

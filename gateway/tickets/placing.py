@@ -17,7 +17,11 @@ from gateway.tickets.parsing import TicketRow
 
 
 class Placement(NamedTuple):
-    """The place that a ticket's own columns state, and a narrower one that its title or text names."""
+    """Where a ticket belongs.
+
+    `code` is the place that the ticket's own columns state. `mention` is a narrower place that its address,
+    title or text names. `in_doubt` is true if those words contradict `code`.
+    """
 
     code: str
     mention: PlaceMention | None
@@ -25,7 +29,11 @@ class Placement(NamedTuple):
 
 
 class Placing(NamedTuple):
-    """Finds the place of a ticket, by the district's `names` or as a program has `chosen` for its row."""
+    """Finds the places of tickets by the district's `names`.
+
+    `chosen` maps a row number to the place that the importing program has chosen, which overrides the
+    columns.
+    """
 
     names: PlaceNames
     chosen: Mapping[str, str]
@@ -55,7 +63,7 @@ class Placing(NamedTuple):
 
 
 class Entry(NamedTuple):
-    """A row that goes to intake as `planned`, as a ticket or a `danger`."""
+    """A row to send to intake, with intake's plan for it. It is sent as a ticket unless it has a `danger`."""
 
     ticket: TicketRow
     planned: PlannedRow
@@ -70,13 +78,15 @@ class Entry(NamedTuple):
 def list_entries(
     plan: ImportPlan, tickets: Mapping[int, TicketRow], dangers: Mapping[int, DangerRow], placing: Placing
 ) -> list[Entry]:
-    """Return the plan's entries, giving each danger whatever the file says of its place."""
+    """Return the rows to send to intake, giving each danger whatever the file says of its place."""
     entries = []
     for each in plan.entries:
         ticket = tickets[each.row]._replace(number=each.number)
         danger = dangers.get(each.row)
+        # Borrow the place from the row that was accepted for the same ticket number.
         if danger and each.owner is not None and not ticket.address and _is_unplaced(ticket, placing):
             ticket = ticket._replace(address=tickets[each.owner].address, place=tickets[each.owner].place)
+        # Keep a place that cannot be resolved as a part of the address.
         if danger and ticket.place and placing.names.read_cell(ticket.place) is None:
             address = parsing.remove_caller(f"{ticket.place} {ticket.address}", danger.line)
             ticket = ticket._replace(address=address.strip()[:MAX_PLACE_LENGTH])

@@ -22,9 +22,11 @@ _MATCHED_AT_ONCE, _COMPARED_AT_ONCE = 250, 60
 
 
 class PlannedSheet(NamedTuple):
-    """A sheet with intake's plan for importing it. The dictionaries are by row number.
+    """A sheet with intake's plan for importing it.
 
-    In `sheet`, a returned ticket appears once, under its number without a suffix.
+    The dictionaries are by row number: each row's ticket, its match with an existing case and, for the rows
+    that have one, the return 退回重办 or the danger. In `sheet`, a returned ticket appears once, under its
+    ticket number without a suffix.
     """
 
     sheet: Sheet
@@ -50,6 +52,7 @@ def fetch_plan(sheet: Sheet, *, with_dangers: bool) -> PlannedSheet:
             returns[line.number] = found
     urgent = dangers.find(sheet._replace(lines=list(lines.values())), matches) if with_dangers else {}
     texts = (each.ticket for each in urgent.values())
+    # Match these rows again, since a danger from another cell is added to the ticket's text.
     widened = _match({each.row: asks.RowWords(number=each.number, text=each.text) for each in texts})
     tickets, outlines = {}, []
     for row, line in sorted((lines | {row: each.line for row, each in urgent.items()}).items()):
@@ -77,7 +80,10 @@ def fetch_plan(sheet: Sheet, *, with_dangers: bool) -> PlannedSheet:
 
 
 def fetch_changes(planned: PlannedSheet, rows: Iterable[int], key: UUID) -> list[asks.TicketChange]:
-    """Return what these rows change. Those whose number has no case, or another's, are new tickets."""
+    """Ask intake what these rows would change in their tickets' cases.
+
+    A row counts as a new ticket if its ticket number has no case, or belongs to another ticket's case.
+    """
     contents = (
         asks.RowContent(
             row=each.row,

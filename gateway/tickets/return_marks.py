@@ -94,7 +94,11 @@ def read(line: Line, sheet: Sheet) -> tuple[RowWords, ReturnRow]:
 
 
 def move_suffix(line: Line, words: RowWords, found: ReturnRow) -> tuple[Line, ReturnRow]:
-    """Return a line without the suffix of its number, and its return with that number as a mark."""
+    """Move the suffix of a returned ticket's number from its line to its return.
+
+    The line gets the ticket number without the suffix. The return gets the full number as one more mark,
+    which tells it from other returns of the ticket.
+    """
     marks = (*found.notice.marks, _mark("number:", words.number.upper()))
     notice = replace(found.notice, marks=marks, is_explicit=found.notice.is_explicit or words.names_return)
     without_suffix = line._replace(cells={**line.cells, "number": Cell(words.base or "")})
@@ -106,12 +110,19 @@ def _mark(name: str, value: str) -> str:
 
 
 def _get_lasting_part(labelled: str) -> str:
-    """Return a reason's first sentence and further labels. These stay the same when remarks are appended."""
+    """Return the part of a reason that stays the same when the city appends remarks to it.
+
+    That is its first sentence, and each of its words that mark a return, such as 重办.
+    """
     return "".join((_SENTENCE_END.split(labelled)[0], *_IS_AGAIN.findall(labelled)))
 
 
 def _find_labelled_reason(line: Line) -> str | None:
-    """Return what follows a label such as 【退回重办】, unless that is the whole text; None without one."""
+    """Return the reason that follows a label such as 【退回重办】, or None if the row has no such label.
+
+    The reason is empty if the label is in the title or begins the text, since what follows is then the
+    report.
+    """
     for column in ("remarks", "text", "title"):
         text = line.text(column) or ""
         if label := RETURN_LABEL.search(text):
@@ -121,7 +132,10 @@ def _find_labelled_reason(line: Line) -> str | None:
 
 
 def list_quoted(line: Line, number: str) -> list[str]:
-    """Return what may be other tickets' numbers. The cells are read before their numbers are masked."""
+    """Return the strings in a row that may be the numbers of earlier tickets, the likeliest first.
+
+    It reads the raw cells, because long numbers are masked in a ticket's text.
+    """
     suffix = _SUFFIX.fullmatch(to_half_width(number))
     words = to_half_width(
         " ".join(line.text(each) or "" for each in ("title", "text", "remarks", "return_reason"))

@@ -61,9 +61,10 @@ def phone_of_reporter(order_id: UUID) -> Response:
 
 
 def _list_units_at_work(order: OrderView) -> tuple[str, ...]:
-    """Return the caller's department, or their community and the street that it works for.
+    """Return the codes of the units in whose name the caller works on an order.
 
-    Raises: NotInHand unless the order is signed and the part is open.
+    That is the caller's department or, if the order was passed down, their community and then the street
+    office. Raises: NotInHand unless the order is signed and that department's part is unfinished.
     """
     passed = (order.passing.community,) if order.passing and principal().working_community else ()
     own = order.department if passed else principal().department_at(order.community)

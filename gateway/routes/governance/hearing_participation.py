@@ -20,7 +20,10 @@ _REGISTRATION = {"registration_id": "0b9f7f0e-6f0e-5b0c-8f3e-0d6a1f0f7c11"}
 
 
 def _keep_resident(registration: Mapping[str, Any]) -> dict[str, Any]:
-    """Ask registry not to remove the resident whom staff are registering. Raises: `conflict`."""
+    """Ask registry not to remove the resident whom staff are registering. Raises: `conflict`.
+
+    It runs as the route's `work_out`, but adds no field to the command.
+    """
     if registration.get("person_id") and principal().has(Role.CLERK, Role.COMMITTEE):
         send_query(KeepPersons(person_ids=(registration["person_id"],)))
     return {}

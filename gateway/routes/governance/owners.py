@@ -12,10 +12,11 @@ _TIMEOUT_S = 2.0
 
 
 def add_owners(found: Entitlements) -> Entitlements:
-    """Add the owners, unless the caller has only an entitlement of their own, or registry does not answer.
+    """Add to each entitlement its flats and the names of those who gave the caller a mandate for it.
 
-    A proxy's phone stores each receipt by its entitlement, and a receipt leads to a published ballot. So a
-    secret vote names nobody once voting has ended.
+    Nothing is added if the caller has just their own single entitlement, or if registry does not answer. Nor
+    is anything added once a secret vote has closed: a proxy's phone stores each receipt by its entitlement,
+    so a name would lead to that person's published ballot.
     """
     if len(found.items) <= 1 and not any(each.by_mandate for each in found.items):
         return found

@@ -129,6 +129,7 @@ def _escalate_danger_in_note(message: AnswerCanvass) -> AnswerCanvass:
     """Turn a roll call's "safe" into "in danger" if its note describes a danger to life."""
     if message.result is not CanvassResult.PASSED or message.corrects or not find_dangers([message.note]):
         return message
+    # Only a roll call's draft is marked as a danger.
     is_roll_call = send_query(DraftCanvassCase(given=message)).danger
     if not is_roll_call:
         return message
