@@ -52,7 +52,10 @@ class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def end(self, passwords: Iterable[str]) -> AccessRecord:
-        """Return the record with these broker passwords as ended. No database holds them."""
+        """Return the record with these broker passwords added to `ended`.
+
+        No database holds such passwords, so `observe` never sees them end.
+        """
         return replace(self, ended=self.ended.union(map(hash_grant, passwords)))
 
     def merge(self, own: AccessRecord) -> AccessRecord:
@@ -67,7 +70,10 @@ class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
         return replace(later, ended=ended.difference(later.held))
 
     def list_gaps(self, backup: datetime | None, now: datetime) -> list[tuple[datetime | None, datetime]]:
-        """Return the periods after a backup that the record does not cover; None is its unknown time."""
+        """Return the periods between the time of a `backup` and `now` that the record does not cover.
+
+        `backup` is None if its time is unknown; the first period then begins with None.
+        """
         if self.since is None or self.until is None or (backup is not None and self.until <= backup):
             return [(backup, now)]
         if backup is None or backup < self.since:

@@ -74,7 +74,11 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         return None if self._wakes_at is None else get_database(self.container).changes.count
 
     def _rest(self, seen: int | None, began: float) -> bool:
-        """If nothing is left to do, sleep until something changes or is due; return whether it has slept."""
+        """If nothing is left to do, sleep until something changes or is due; return whether the timer slept.
+
+        `seen` is the result of `_count_changes` before the last run. There is no rest if the count has grown
+        since.
+        """
         if seen is None or self._has_failed or not self._is_idle_since(began):
             return False
         seconds = self._compute_rest_s()

@@ -24,7 +24,11 @@ _MAX_COLUMNS, _LAST_ROW = 100, 2**20
 
 @dataclass
 class Formatting:
-    """A sheet's formatting by row number: positions of `struck` cells, and `digits` of padded numbers."""
+    """The formatting of a sheet that affects what its cells mean. Rows count from 1, and columns from 0.
+
+    `hidden` has the hidden rows. For each row, `struck` has the columns that are struck through, and `digits`
+    maps a column to the width to which its number is padded with zeros.
+    """
 
     hidden: set[int] = field(default_factory=set)
     struck: dict[int, list[int]] = field(default_factory=lambda: defaultdict(list))
@@ -117,6 +121,7 @@ def _read_xlsx_sheet(xml: bytes, styles: _Styles) -> Formatting:
 
 
 def _to_position(reference: str, *, otherwise: int) -> int:
+    """Return the column of a reference such as `C7`, counted from 0; `otherwise` if it has no letters."""
     number = 0
     for letter in reference.rstrip("0123456789"):
         number = number * 26 + ord(letter) - ord("A") + 1
@@ -144,6 +149,7 @@ def read_ods(packed: ZipFile) -> dict[str, Formatting]:
                 found.struck |= dict.fromkeys(numbers, positions)
             first = numbers.stop
         else:
+            # A table is yielded at its end, after its columns and rows.
             sheets[element.get("name", "")] = found
             found = Formatting()
             column_styles = []
@@ -159,6 +165,7 @@ def _find_struck_in_ods_row(row: Element, styles: set[str], column_styles: list[
     positions = list[int]()
     at = 0
     for cell in row:
+        # The slice is empty beyond the last declared column.
         inherited = row.get("default-cell-style-name") or "".join(column_styles[at : at + 1])
         used = {cell.get("style-name", inherited), *(each.get("style-name") for each in cell.iter("span"))}
         after = at + _count_columns(cell)

@@ -110,7 +110,10 @@ def _convert_rows(
 
 
 def _copy_merged_cells(rows: dict[int, Cells], merged: Sequence[Merged]) -> dict[int, list[int]]:
-    """Copy each vertically merged cell to all of its rows, and return their positions by row."""
+    """Copy each vertically merged cell into all the rows that it spans, changing `rows` in place.
+
+    Return the columns of those cells by row number.
+    """
     shared = defaultdict[int, list[int]](list)
     last = max(rows, default=0)
     for top, bottom, column in merged:
