@@ -39,7 +39,10 @@ def prepare(cell: Cell, connection: Connection) -> None:
 
 
 def retire(cell: Cell) -> None:
-    """Delete the unused local backups: the votes' keys at once, and the rest once it has expired."""
+    """Delete the local backups of a cell that backs up elsewhere.
+
+    The votes' keys are deleted at once, and the rest once the newest local backup has expired.
+    """
     repository, key_place = cell.folder / BACKUPS, cell.folder / BACKUP_KEYS
     (key_place / VOTE_KEYS).unlink(missing_ok=True)
     if has_expired(repository / "snapshots") and is_on_own_disk(cell, str(repository)):

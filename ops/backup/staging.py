@@ -63,9 +63,10 @@ class Backup:
         self._postgres = find_server(cell)
 
     def stage(self, folder: Path, keys_file: Path, *, stays_on_disk: bool = False) -> Manifest:
-        """Write a temporary backup on the cell's disk, under the lock `backup`, and update the keys' file.
+        """Write a temporary backup into `folder` and the cell's keys into `keys_file`; return the manifest.
 
-        If it `stays_on_disk`, there has to be room for it in the repository too. Raises: OperatorError.
+        The caller holds the lock `backup`. Pass `stays_on_disk` if the repository is on the cell's disk,
+        which then needs room for two copies. Raises: OperatorError.
         """
         began_at = self._read_time()
         folder.mkdir()
@@ -83,7 +84,10 @@ class Backup:
         return tuple(self._query_value("governance", _SEALED))
 
     def destroy_spent_keys(self) -> None:
-        """Destroy the keys of votes that are already counted in this backup. Call it once that is stored."""
+        """Destroy the keys of the votes whose ballot boxes were already emptied when this backup began.
+
+        Call this only once the backup is stored.
+        """
         for each in self._spent_keys:
             VoteKeys(self._cell.vote_keys).destroy(each)
 

@@ -120,7 +120,7 @@ def _send_vote_keys(cell: Cell, backup: Backup, connection: Connection, work: Pa
 
 
 def _add_media(cell: Cell, folder: Path) -> list[str]:
-    """Add the media to a staged folder, and return their paths in it."""
+    """Link the cell's media into a staged folder, and return their paths relative to that folder."""
     # restic follows links in the parents of its paths, so it reads the media in place.
     (folder / manifest.MEDIA_FOLDER).symlink_to(cell.media)
     names = {each.name for each in cell.media.iterdir()}.difference(media.list_working_files(cell.media))

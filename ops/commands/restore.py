@@ -174,7 +174,11 @@ class _Restoration:
             self._take_over(connection)
 
     def run(self, out: Path, keys_file: Path, *, source: list[str], original: Path | None = None) -> None:
-        """Restore the backup in `out`. `original` is the cell on this machine that has its media."""
+        """Restore the backup in `out`.
+
+        `source` has the arguments by which `restore` finds this backup again. `original` is the folder of the
+        cell that made a local backup; the media are taken from there.
+        """
         if self._is_trial:
             # A mistyped path or the wrong keys must not turn an empty folder into a copy for good.
             found = manifest.read(out)
@@ -214,6 +218,7 @@ class _Restoration:
         trial.show_notice(self._cell, display)
 
     def _mark_as_trial(self, source: list[str], original: Path | None) -> None:
+        """Mark the cell as a trial copy, and save the command that would restore the live cell instead."""
         command = f"{self._format_deletion()} && ./qiaotou restore --live {shlex.join(source)}"
         command = "./qiaotou restore --replace" if original else command
         trial.mark(self._cell, live_command=command + format_cell_option(original or self._cell.folder))

@@ -22,7 +22,11 @@ def is_in(backup: Path) -> bool:
 
 
 def match(media: Path, names: Collection[str], *, source: Path) -> None:
-    """Make `media` hold the files with these names, as far as `source` has them, and set all others aside."""
+    """Make the folder `media` hold just the files with these `names`.
+
+    A missing file is taken from `source` or from the files set aside there; `source` may be `media` itself.
+    Files with other names are moved to the folder `SET_ASIDE`.
+    """
     for name in names:
         for found in (source / name, source / SET_ASIDE / name):
             if found.is_file() and not (media / name).exists():
@@ -34,4 +38,5 @@ def match(media: Path, names: Collection[str], *, source: Path) -> None:
     for path in list(list_files_below(media, without=list_working_files(media))):
         if (name := str(path.relative_to(media))) not in names:
             os.renames(path, media / SET_ASIDE / name)
+            # A later backup deletes this folder once its modification time is old enough.
             (media / SET_ASIDE).touch()

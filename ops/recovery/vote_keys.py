@@ -18,16 +18,16 @@ from ops.recovery.manifest import Manifest
 
 
 def get_path(keys_file: Path) -> Path:
-    """Return the path of the copy that goes with a file of keys."""
+    """Return the path of the copy of the votes' keys, which lies beside the file of the cell's keys."""
     keys_file = keys_file.resolve()
     return keys_file.with_name(f"{keys_file.name}.votes")
 
 
 def update_copy(cell: Cell, keys_file: Path, *, needed: Collection[UUID]) -> bool:
-    """Make the copy equal to the cell's keys, or delete it if there are none; return whether it has changed.
+    """Bring the copy of the votes' keys beside `keys_file` up to date; return whether the copy has changed.
 
-    Keys that the cell has lost are first put back from the copy, if their votes are among the `needed`.
-    Raises: OperatorError, OSError.
+    If the cell has lost the key of a vote in `needed`, it first gets that key back from the copy. The copy is
+    deleted if the cell has no keys. Raises: OperatorError, OSError.
     """
     path = get_path(keys_file)
     known = _read(keys_file)
@@ -48,7 +48,7 @@ def update_copy(cell: Cell, keys_file: Path, *, needed: Collection[UUID]) -> boo
 
 
 def install(cell: Cell, keys_file: Path) -> None:
-    """Give a cell the keys of the copy, if there is one, beside those that it has. Raises: OperatorError."""
+    """Add the votes' keys from the copy beside `keys_file`, if any, to the cell's. Raises: OperatorError."""
     _add(cell, _read(keys_file))
 
 

@@ -166,7 +166,7 @@ class Supervisor:
         self.launch([name])
 
     def renew(self, name: str) -> None:
-        """Give a stopped process the settings of `reconfigure`."""
+        """Make a stopped process use the settings that `reconfigure` has loaded, from its next start on."""
         self._call("removeProcessGroup", name)
         self._call("addProcessGroup", name)
 

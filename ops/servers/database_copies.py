@@ -44,7 +44,7 @@ def create(databases: Databases) -> None:
 
 
 def restore(databases: Databases) -> None:
-    """Put the copies, as far as there are any, in the place of the databases."""
+    """Replace each database by its copy, if it has one, and delete the replaced databases."""
     with databases.connect() as connection:
         copied = _find(connection, _COPIES)
         # A copy lacks the grants of its template.
@@ -61,6 +61,7 @@ def discard(databases: Databases) -> None:
         for each in _find(connection, _DISCARDED):
             databases.drop(_DISCARDED[each])
         copied = _find(connection, _COPIES)
+        # Rename them all at once first, so that an interruption leaves no partial set of copies.
         _rename(connection, [(_COPIES[each], _DISCARDED[each]) for each in copied])
     for each in copied:
         databases.drop(_DISCARDED[each])

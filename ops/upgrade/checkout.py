@@ -25,6 +25,7 @@ def return_to(commit: str) -> bool:
     if _run("git", "rev-parse", "HEAD") == commit:
         return False
     _run("git", "checkout", "--quiet", "--detach", commit)
+    # The launcher installs the commit's libraries before it runs any command.
     _run(str(REPOSITORY / "qiaotou"), "--help")
     return True
 
