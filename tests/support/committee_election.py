@@ -18,7 +18,8 @@ from contracts.registry.views.electors import PublishedPerson
 from contracts.vocabulary import Evidence, MediaKind, Post
 from services.governance.election import queries
 from services.governance.service import EVENTS
-from services.governance.vote import box_queries, timers
+from services.governance.vote import timers
+from services.governance.vote.polling import box_queries
 from tests.support import electing
 from tests.support.messages import an_event
 from tests.support.voting import ask, hear_roll, now, pass_time

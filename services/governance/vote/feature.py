@@ -8,8 +8,6 @@ from chassis.data.engine import Database
 from chassis.features import NAMES_STAFF, AfterChanges, Every, Feature, WhenDue, impersonal, kept
 from services.governance.vote import (
     ballot_box,
-    box_handlers,
-    box_queries,
     casting_handlers,
     handlers,
     paper_handlers,
@@ -24,6 +22,7 @@ from services.governance.vote.bundle import queries as bundle_queries
 from services.governance.vote.bundle import timers as bundle_timers
 from services.governance.vote.late_papers import handlers as late_papers_handlers
 from services.governance.vote.matters import MATTERS
+from services.governance.vote.polling import box_handlers, box_queries
 
 
 def _sign_bundles(database: Database) -> None:

@@ -8,8 +8,8 @@ from contracts.governance.election_queries import GetListedEntitlements
 from contracts.governance.queries import ListEntitlements, ListVoteActions
 from contracts.vocabulary import Post
 from services.governance.errors import TooEarly
-from services.governance.vote import box_queries
 from services.governance.vote import queries as vote_queries
+from services.governance.vote.polling import box_queries
 from tests.support import committee_election as election
 from tests.support import electing, voting
 from tests.support.committee_election import CHAIR, CLERK, FIRST, HOUR, MEMBER, desk, enter, lead, settle

@@ -8,7 +8,8 @@ from contracts.governance.election_queries import GetListedEntitlements
 from contracts.governance.events import OnlineBallotsDestroyed
 from contracts.governance.queries import ListEntitlements
 from contracts.governance.views.boxes import BoxKind
-from services.governance.vote import box_queries, queries, timers
+from services.governance.vote import queries, timers
+from services.governance.vote.polling import box_queries
 from tests.support import committee_election as election
 from tests.support import electing, voting
 from tests.support.committee_election import CHAIR, CLERK, FIRST, HOUR, lead, person

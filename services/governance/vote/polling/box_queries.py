@@ -15,7 +15,7 @@ from contracts.governance.election_queries import GetCountDesk, GetListedEntitle
 from contracts.governance.views import boxes as views
 from services.governance.authority import require_account
 from services.governance.roll.repository import Rolls
-from services.governance.vote import box_access, box_repository, box_sheets, counting, reads
+from services.governance.vote import box_repository, box_sheets, counting, reads
 from services.governance.vote.access import is_leader
 from services.governance.vote.ballots import list_ballots
 from services.governance.vote.box_subtotals import compute_subtotals
@@ -25,6 +25,7 @@ from services.governance.vote.errors import UnknownVote
 from services.governance.vote.guards import check_not_before
 from services.governance.vote.lifecycle import FINAL, State
 from services.governance.vote.online_minimum import list_struck_off
+from services.governance.vote.polling import box_access
 from services.governance.vote.proxies import list_proxies
 from services.governance.vote.vote import Vote
 

@@ -7,20 +7,13 @@ from contracts.governance.commands import boxes as commands
 from contracts.governance.views.boxes import BoxReceipt, BoxStage
 from contracts.governance.views.votes import VoteReceipt
 from services.governance.authority import require_account
-from services.governance.vote import (
-    box_access,
-    box_repository,
-    box_sheets,
-    boxes,
-    counting,
-    result_handlers,
-    results,
-)
+from services.governance.vote import box_repository, box_sheets, boxes, counting, result_handlers, results
 from services.governance.vote.access import is_leader
 from services.governance.vote.box_repository import Pollings
 from services.governance.vote.boxes import Entry, Polling
 from services.governance.vote.lifecycle import By, State
 from services.governance.vote.persistence import load, load_for_command, save, save_without_step
+from services.governance.vote.polling import box_access
 from services.governance.vote.repository import Votes
 from services.governance.vote.vote import MAX_TEXT_LENGTH, MIN_TEXT_LENGTH, Nominee, Vote
 from services.wording import fit_text

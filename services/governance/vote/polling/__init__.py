@@ -1,0 +1,1 @@
+"""The commands and queries of ballot boxes, and who may send them."""
