@@ -147,8 +147,11 @@ def renew_deadlines(
     return tuple(parties), tuple(rows)
 
 
-def compute_passed_due(order: WorkOrder, due_at: datetime, clock: Clock) -> datetime:
-    """Return when a community must answer, given the street's due time and the city's, if any."""
+def compute_community_due(order: WorkOrder, due_at: datetime, clock: Clock) -> datetime:
+    """Return when a community must answer an order that a street has passed down to it.
+
+    It is counted back from the street's `due_at`, or from the city hotline's due time if that is earlier.
+    """
     return compute_answer_time(min(due_at, order.city_due_at or due_at), clock)
 
 
@@ -156,7 +159,9 @@ def renew_passing(
     passing: Passing | None, order: WorkOrder, due_at: datetime, clock: Clock
 ) -> Passing | None:
     """Return `passing` with the community's due time recomputed from the street's `due_at`."""
-    return passing and msgspec.structs.replace(passing, answer_by=compute_passed_due(order, due_at, clock))
+    if passing is None:
+        return None
+    return msgspec.structs.replace(passing, answer_by=compute_community_due(order, due_at, clock))
 
 
 def offer_message(order: WorkOrder, department: str) -> ToDepartment:

@@ -106,7 +106,7 @@ def ask_suspension(command: AskSuspension, uow: UnitOfWork) -> OrderReceipt:
 def complete_part(command: CompletePart, uow: UnitOfWork) -> OrderReceipt:
     """协办办结: complete a co-handler's part."""
     order, move = load_for_step(command, Step.COMPLETE_PART, uow)
-    if move.by.department != order.lead and (drafted := _draft_if_reviewed(command, order, uow)):
+    if move.by.department != order.lead and (drafted := _draft_if_approval_needed(command, order, uow)):
         return drafted
     outcome = handling.complete_part(
         order,
@@ -127,7 +127,7 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
     found = uow.store(Orders).get(command.order_id)
     is_for_lead = found is not None and find_answering_party(uow.principal, found) == found.lead
     if found and is_for_lead and not command.concluded:
-        drafted = _draft_if_reviewed(command, found, uow)
+        drafted = _draft_if_approval_needed(command, found, uow)
         if drafted is not None:
             return drafted
     order, move = load_for_step(command, Step.COMPLETE, uow)
@@ -144,11 +144,12 @@ def complete_order(command: CompleteOrder, uow: UnitOfWork) -> OrderReceipt:
     return save_outcome(add_workers(outcome, uow), uow, move)
 
 
-def _draft_if_reviewed(
+def _draft_if_approval_needed(
     command: CompleteOrder | CompletePart, order: WorkOrder, uow: UnitOfWork
 ) -> OrderReceipt | None:
     """提交审核: save a completion as a draft if it needs approval; otherwise do nothing and return None."""
-    if uow.principal.account is None:
+    is_software = uow.principal.account is None
+    if is_software:
         return None
     _, department = _require_answering_party(order, uow.principal)
     approvers = uow.store(ChosenApprovers).list_present(get_working_unit(order, department))
@@ -156,12 +157,13 @@ def _draft_if_reviewed(
         return None
     check_version(order, command.expected_version)
     by = authorize_step(uow.principal, Step.SUBMIT_DRAFT, order.state)._replace(department=department)
-    is_member = find_own_party(uow.principal, order) is not None
+    is_own_staff = find_own_party(uow.principal, order) is not None
+    # A caller who is not on the party's own staff writes for the community that the order was passed to.
     outcome = drafts.submit(
         order,
         uow.store(Results).get(command.result_id),
         result_sha256=command.result_sha256,
-        community=order.passing.community if order.passing and not is_member else None,
+        community=order.passing.community if order.passing and not is_own_staff else None,
         approvers=approvers,
         by=by,
         now=uow.now,
@@ -177,7 +179,10 @@ def _require_answering_party(order: WorkOrder | None, principal: Principal) -> t
 
 
 def check_lead_may_complete(order: WorkOrder, uow: UnitOfWork, *, concluded: bool = False) -> None:
-    """Refuse a completion if the lead is recused or the person concerned is absent.
+    """Refuse a completion by a lead that would be reviewing its own earlier answer.
+
+    Also refuse it if somebody's absence means that the case needs a conclusion, unless the caller says that
+    it is `concluded`.
 
     Raises: OwnAnswer, PersonAbsent.
     """
@@ -232,21 +237,24 @@ def is_department(code: str | None, uow: UnitOfWork) -> bool:
 
 
 def add_workers(completed: StepOutcome, uow: UnitOfWork) -> StepOutcome:
-    """Add the accounts that worked on an order to its completion event.
+    """Add the accounts that worked on an order, and their roles, to its completion event.
 
-    Intake uses this list to keep those accounts from checking their own result.
+    They are the caller, each party's assignee, and the authors of its result and drafts. Intake keeps them
+    from checking their own result.
     """
-    order, own = completed.order, uow.principal.account
-    workers = {own}
+    order = completed.order
+    caller = uow.principal.account
+    workers = {caller}
     roles = {each for each in STAFF if uow.principal.has(each)}
     for party in order.parties:
         result_id = order.result_id if party.department == order.lead else party.result_id
         found = uow.store(Results).get(result_id) if result_id else None
-        authors = (found.handed_in_by if found else None, *(party.draft.authors if party.draft else ()))
-        others = {party.assignee, *authors} - {own, None}
+        result_author = found.handed_in_by if found else None
+        draft_authors = party.draft.authors if party.draft else ()
+        others = {party.assignee, result_author, *draft_authors} - {caller, None}
         workers |= others
         if others and (party.department == COMMUNITY_WORK or party.passing):
-            # Dispatch does not know which posts they hold in their community.
+            # Dispatch does not know which posts they hold in their community, so it names both.
             roles |= {Role.CLERK, Role.GRID_WORKER}
     fields = {"workers": tuple(sorted(filter(None, workers))), "worker_roles": tuple(sorted(roles))}
     return replace(completed, events=tuple(replace(each, **fields) for each in completed.events))

@@ -128,7 +128,11 @@ def excuse_part(command: ExcusePart, uow: UnitOfWork) -> OrderReceipt:
 
 
 def answer_for_unit(command: AnswerForUnit, uow: UnitOfWork) -> OrderReceipt:
-    """代录答复: sign for an order and complete it in its lead's name. The dispatcher counts as a worker."""
+    """代录答复: let a dispatcher enter the answer of a lead that has neither an account nor software.
+
+    The order is signed for, if necessary, and completed in the lead's name. The dispatcher is recorded as
+    having worked on it, and so cannot check the result.
+    """
     order, move = load_for_step(command, Step.ANSWER_FOR_UNIT, uow)
     hand_in = HandInResult(
         command_id=command.command_id,

@@ -28,7 +28,11 @@ from services.dispatch.work_order.work_order import WorkOrder
 
 
 def pass_down(command: commands.PassDownOrder, uow: UnitOfWork) -> OrderReceipt:
-    """转派: pass an order down, and sign for it if necessary. The gateway has checked the community."""
+    """转派: let a street office give an order's work to a community, or take it back.
+
+    If the street has not signed for the order yet, this signs for it too. The gateway has checked the
+    community.
+    """
     order, move = load_for_step(command, Step.PASS_DOWN, uow)
     is_street = uow.store(Departments).is_street(order.lead)
     outcome = steps.pass_down(order, command, is_street=is_street, by=move.by, clock=get_clock(uow))

@@ -128,7 +128,12 @@ def require_passable(facts: GuardInput) -> None:
 
 
 def require_approval_needed(facts: GuardInput) -> None:
-    """The caller works for the street, or her unit has approvers and she is not one. Raises: Conflict."""
+    """The caller works for the street, or her unit has approvers and she is not one.
+
+    The first means the staff of a community to which a street office has passed the order down.
+
+    Raises: Conflict.
+    """
     if not facts.needs_approval:
         raise Conflict("your answer needs no approval; complete the order")
 
@@ -146,7 +151,13 @@ def require_approver(facts: GuardInput) -> None:
 
 
 def require_second_person(facts: GuardInput) -> None:
-    """Neither role of the centre is accused, so that one can check the other. Raises: Conflict."""
+    """Neither role of the centre is accused, so that one can check the other.
+
+    An answer that a dispatcher enters for a unit needs somebody else to check it. If the case accuses the
+    dispatchers or the inspectors, only one of these two roles is left.
+
+    Raises: Conflict.
+    """
     if facts.accuses_centre:
         raise Conflict("nobody else could check this answer; choose another unit, or have an account opened")
 

@@ -91,7 +91,7 @@ def list_orders(database: Database, principal: Principal, query: ListOrders) -> 
         overdue=query.overdue,
         due_before=_check_time(query.due_before),
         case=_build_case_filters(query),
-        for_community=_is_for_community(principal, query),
+        for_community=_is_limited_to_community(principal, query),
         case_ids=query.case_ids,
         or_number=query.or_number,
         communities=query.communities,
@@ -242,8 +242,11 @@ def _choose_assignee_to_list(principal: Principal, query: ListOrders, department
     return query.assignee
 
 
-def _is_for_community(principal: Principal, query: ListOrders) -> bool:
-    """Return whether the caller may list only the orders of their community. Raises: Forbidden."""
+def _is_limited_to_community(principal: Principal, query: ListOrders) -> bool:
+    """Return whether the caller may list only the orders of their community.
+
+    Raises: Forbidden if such a caller asks for another community's.
+    """
     own = None if principal.has(*SEES_DISTRICT) else principal.working_community
     if own is not None and query.community not in (None, own):
         raise Forbidden("a department can only list its own orders")

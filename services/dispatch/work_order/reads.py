@@ -272,8 +272,10 @@ def is_work_of(reader: Principal, order: sa.FromClause, part: sa.FromClause) -> 
     is_own = part.c.department == reader.department
     if reader.working_community is None:
         return is_own
+    # All communities share one department code, so the order's community must match too.
+    is_own_community = is_own & (order.c.community == reader.working_community)
     is_passed = equals_any(part.c.passed_to, reader.communities) & is_public(order.c.restriction)
-    return (is_own & (order.c.community == reader.working_community)) | is_passed
+    return is_own_community | is_passed
 
 
 def is_public(restriction: Expression) -> Condition:

@@ -119,7 +119,10 @@ def _may_approve(principal: Principal, orders: sa.Subquery) -> Expression:
 
 
 def _select_to_decide(principal: Principal) -> sa.Subquery:
-    """Select all visible orders for a dispatcher; for anybody else, those that accuse the dispatchers."""
+    """Select the orders for which the caller does the dispatcher's work.
+
+    A dispatcher gets all visible orders. An inspector stands in on those whose case accuses the dispatchers.
+    """
     orders = reads.select_visible(principal)
     if principal.has(Role.DISPATCHER):
         return orders
@@ -136,6 +139,7 @@ def _select_requests(principal: Principal) -> Iterator[Query]:
 
 
 def _select_unattended(principal: Principal) -> Iterator[Query]:
+    """Select a to-do for each open part whose unit has neither an account nor software to answer with."""
     orders = _select_to_decide(principal)
     query = _select_parts(TodoKind.UNATTENDED, orders)
     yield query.where(_part.open, is_unattended(_part.department, orders.c.community))

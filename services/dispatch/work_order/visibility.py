@@ -64,6 +64,7 @@ def may_follow(principal: Principal, found: OrderDetails) -> bool:
 
 
 def _oversees(principal: Principal, found: OrderDetails) -> bool:
+    """Return whether the order lies in the area of the caller's street office, which may then read it."""
     return not found.order.sandbox and get_visibility(principal).oversees(_build_scope(found))
 
 
@@ -151,7 +152,7 @@ def filter_history(
     entries = list(entries)
     shown = []
     readers = dict(_RESULTS)
-    if _is_put_off(order, entries):
+    if _may_reporter_read_extensions(order, entries):
         readers[Step.ASK_EXTENSION] = Readers.REPORTER
     for entry in entries:
         if entry.step in _INTERNAL:
@@ -177,7 +178,7 @@ def filter_history(
     return tuple(shown)
 
 
-def _is_put_off(order: WorkOrder, entries: Iterable[OrderEntry]) -> bool:
+def _may_reporter_read_extensions(order: WorkOrder, entries: Iterable[OrderEntry]) -> bool:
     """Return whether the reporter may read an order's requests for an extension.
 
     That is so only for a petition, and only while no such request is pending or has been denied.

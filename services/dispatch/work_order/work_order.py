@@ -135,7 +135,7 @@ class WorkOrder(msgspec.Struct, frozen=True, kw_only=True):
         return next((party for party in self.parties if party.department == department), None)
 
     def change_party(self, department: str, **changes: object) -> tuple[Party, ...]:
-        """Return the parties, with changes to that of a department."""
+        """Return all the order's parties, with `changes` applied to the fields of this department's party."""
         return tuple(
             msgspec.structs.replace(party, **changes) if party.department == department else party
             for party in self.parties
@@ -233,7 +233,9 @@ def find_readable_draft(principal: Principal, order: WorkOrder) -> Draft | None:
     party = order.party(find_answering_party(principal, order) or "")
     if party is None or party.draft is None or not party.is_open or principal.account is None:
         return None
-    return party.draft if find_own_party(principal, order) or party.draft.community else None
+    is_own_staff = bool(find_own_party(principal, order))
+    is_by_community = bool(party.draft.community)
+    return party.draft if is_own_staff or is_by_community else None
 
 
 def limit_roles_for_order(order: WorkOrder, principal: Principal) -> Principal:

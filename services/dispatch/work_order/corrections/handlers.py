@@ -76,7 +76,11 @@ def correct_category(event: CaseCategoryCorrected, uow: UnitOfWork) -> None:
 
 
 def change_handling(event: CaseHandlingChanged, uow: UnitOfWork) -> None:
-    """更改办理方式: save the new way of handling on the case's order; a replacing order inherits it."""
+    """更改办理方式: record on a case's latest order whether it is to be answered in writing.
+
+    An order that has ended takes no step, but is updated too, because an order that replaces it copies
+    `written`.
+    """
     order = find_latest_order(event.case_id, uow)
     if order is None:
         return

@@ -9,7 +9,7 @@ from contracts.dispatch.drafts import Approvers, GetApprovers, GetPassingTerms, 
 from services.dispatch.deadline.deadline import Clock
 from services.dispatch.responsibility.repository import Departments
 from services.dispatch.work_order import reads
-from services.dispatch.work_order.decision import compute_passed_due
+from services.dispatch.work_order.decision import compute_community_due
 from services.dispatch.work_order.drafts.approvers import list_approvers, require_unit
 from services.dispatch.work_order.drafts.steps import find_passing_refusal
 from services.dispatch.work_order.work_order import require_party
@@ -27,7 +27,7 @@ def get_passing_terms(database: Database, principal: Principal, query: GetPassin
     return PassingTerms(
         streets=office.streets if office else (),
         vacant=vacancies.units,
-        answer_by=compute_passed_due(order, order.parties[0].term.due_at, clock),
+        answer_by=compute_community_due(order, order.parties[0].term.due_at, clock),
         refusal=find_passing_refusal(order),
     )
 

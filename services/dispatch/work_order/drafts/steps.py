@@ -17,7 +17,7 @@ from services.dispatch.work_order.decision import (
     apply_row,
     build_events,
     check_step,
-    compute_passed_due,
+    compute_community_due,
     is_open_to,
     renew_passing,
 )
@@ -59,11 +59,14 @@ def needs_approval(order: WorkOrder, principal: Principal, approvers: Collection
 def pass_down(
     order: WorkOrder, command: PassDownOrder, *, is_street: bool, by: Caller, clock: Clock
 ) -> StepOutcome:
-    """转派: give the work to a community, or take it back. A draft by anybody else is dropped.
+    """转派: give a street's work to `command.community`, or take it back if that is None.
+
+    A draft is kept only if it was written by whoever has the work afterwards.
 
     Raises: IllegalTransition, NotTheLead, Forbidden, Conflict, TextTooLong.
     """
-    lead, community = order.parties[0], command.community
+    lead = order.parties[0]
+    community = command.community
     refusal = find_passing_refusal(order, community) if community else None
     row = check_step(
         order, Step.PASS_DOWN, by=by, now=clock.now, is_street=is_street, passing_refusal=refusal
@@ -72,14 +75,17 @@ def pass_down(
     due_at = lead.term.due_at
     passing = None
     if community is not None:
-        passing = Passing(community=community, text=text, answer_by=compute_passed_due(order, due_at, clock))
+        passing = Passing(
+            community=community, text=text, answer_by=compute_community_due(order, due_at, clock)
+        )
     # Taking the work back makes `community` None, which keeps a draft by the street's own staff.
     draft = lead.draft if lead.draft and lead.draft.community == community else None
     passed = apply_row(order, row, parties=order.change_party(order.lead, passing=passing, draft=draft))
-    former = order.passing.community if order.passing and order.passing.community != community else None
+    former = order.passing.community if order.passing else None
+    taken_from = former if former != community else None
     return StepOutcome(
         passed,
-        build_events(WorkOrderPassedDown, passed, at=clock.now, taken_from=former),
+        build_events(WorkOrderPassedDown, passed, at=clock.now, taken_from=taken_from),
         detail={"community": community, "text": text} if community else {},
     )
 
@@ -145,11 +151,11 @@ def send_back(
     passing = renew_passing(party.passing, order, party.term.due_at, clock)
     parties = order.change_party(by.department, draft=replace(draft, reason=reason), passing=passing)
     returned = apply_row(order, row, parties=parties)
+    # A community's draft goes back to the whole community, so the event names nobody.
+    recipient = None if draft.community else draft.by
     return StepOutcome(
         returned,
-        build_events(
-            WorkOrderDraftSentBack, returned, at=clock.now, to=None if draft.community else draft.by
-        ),
+        build_events(WorkOrderDraftSentBack, returned, at=clock.now, to=recipient),
         detail={"party": by.department, "text": reason} | _describe_author(draft),
     )
 
