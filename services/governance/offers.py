@@ -7,14 +7,18 @@ from chassis.refusal import Refusal
 from contracts.governance.views.actions import DecisionAction, DecisionLack
 
 
-def _name_lack(refusal: Refusal) -> DecisionLack:
+def _describe_by_code(refusal: Refusal) -> DecisionLack:
     return DecisionLack(code=refusal.code)
 
 
 def build_action(
-    step: str, refusals: Sequence[Refusal], describe: Callable[[Refusal], DecisionLack] = _name_lack
+    step: str, refusals: Sequence[Refusal], describe: Callable[[Refusal], DecisionLack] = _describe_by_code
 ) -> DecisionAction:
-    """Return an action with the earliest time at which it is allowed, and its other unmet conditions."""
+    """Return a step as a page offers it, given the refusals of its guards.
+
+    Refusals that say when the step will be allowed give `not_before`, the latest of those times. `describe`
+    turns each other refusal into one of the `lacks`, the conditions that are still unmet.
+    """
     times = [each.fields.get("not_before") for each in refusals]
     return DecisionAction(
         step=step,

@@ -24,16 +24,20 @@ SOURCE = "governance"
 _ONLINE = sa.text("SELECT count(*) FROM participation WHERE vote_id = :vote_id AND channel = 'online'")
 
 
-def void_unless_whole(database: Database, vote_id: UUID) -> None:
-    """Void a vote that has lost ballots. Timed steps that are due are not taken first."""
+def void_if_ballots_lost(database: Database, vote_id: UUID) -> None:
+    """Void a vote that still needs its ballots, if some are missing or cannot be decrypted.
+
+    The vote is judged in the state in which it was restored, even if its time to close has passed since.
+    """
     with database.writing(Context.for_system()) as uow:
         vote = uow.store(Votes).get(vote_id)
-        step = None if vote is None else results.void_for_lost_ballots(vote, now=uow.now)
-        if step is not None and not _has_every_ballot(uow.connection, vote_id):
-            save(step, uow, by=By.SYSTEM)
+        voided = None if vote is None else results.void_for_lost_ballots(vote, now=uow.now)
+        if voided is not None and not _has_every_online_ballot(uow.connection, vote_id):
+            save(voided, uow, by=By.SYSTEM)
 
 
-def _has_every_ballot(connection: sa.Connection, vote_id: UUID) -> bool:
+def _has_every_online_ballot(connection: sa.Connection, vote_id: UUID) -> bool:
+    """Return whether there is a readable ballot for everybody who is recorded as having voted online."""
     try:
         ballots = list_secret_ballots(connection, vote_id)
     except VoteKeyMissing:
@@ -47,7 +51,7 @@ def main(arguments: Sequence[str]) -> int:
     database = Database(Settings.from_env().database_url, source=SOURCE)
     try:
         for each in arguments:
-            void_unless_whole(database, UUID(each))
+            void_if_ballots_lost(database, UUID(each))
     finally:
         database.close()
     return 0

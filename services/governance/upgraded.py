@@ -21,7 +21,10 @@ _EMPTY = sa.text("TRUNCATE clear_ballot")
 
 
 def seal_clear_ballots(database: Database) -> None:
-    """Move all waiting ballots into their boxes, in one transaction."""
+    """Encrypt the ballots in the table `clear_ballot` into their votes' boxes, and empty that table.
+
+    An older release has left them there unencrypted. All of it happens in one transaction.
+    """
     with database.writing(Context.for_system()) as uow:
         for row in uow.connection.execute(_WAITING).mappings().all():
             vote = uow.store(Votes).get(row["vote_id"])

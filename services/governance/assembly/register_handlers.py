@@ -67,15 +67,16 @@ def decide_removals(message: commands.DecideRemovals, uow: UnitOfWork) -> Repres
     """确认移出: confirm or reject removals that somebody else has recorded. Raises: Forbidden, Conflict."""
     by = authorize_actor(uow.principal, Role.COMMITTEE, Role.CLERK)
     register = load_register(by.community, uow)
-    recorders = {each.person_id: each.leaving_by for each in register.members}
-    for each in message.person_ids:
-        if not recorders.get(each):
+    asked_by = {each.person_id: each.leaving_by for each in register.members}
+    for person_id in message.person_ids:
+        if not asked_by.get(person_id):
             raise Conflict("nothing waits to be confirmed for this post; reload the page")
-        if message.confirmed and recorders[each] == by.account_id:
+        if message.confirmed and asked_by[person_id] == by.account_id:
             raise Forbidden("a second person confirms this; ask a colleague")
-        register = (
-            remove_member(register, each, now=uow.now) if message.confirmed else set_leaving(register, each)
-        )
+        if message.confirmed:
+            register = remove_member(register, person_id, now=uow.now)
+        else:
+            register = set_leaving(register, person_id)  # clears the request
     return save_register(register, uow, step="remove" if message.confirmed else "keep", by=by)
 
 

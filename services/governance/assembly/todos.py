@@ -38,11 +38,12 @@ def _select(principal: Principal) -> Iterator[Query]:
     ).where(_WAITS)
 
 
-def _find_removals(connection: sa.Connection, principal: Principal, _now: datetime) -> Iterator[Todo]:
+def _find_waiting_removals(connection: sa.Connection, principal: Principal, _now: datetime) -> Iterator[Todo]:
+    """Yield one to-do if removals from the community's register of representatives wait for confirmation."""
     for code, register in Registers.find(connection, [principal.scope.get("community", "")]).items():
-        if since := min(
-            (each.leaving_since for each in register.members if each.leaving_since), default=None
-        ):
+        asked_at = [each.leaving_since for each in register.members if each.leaving_since]
+        if asked_at:
+            since = min(asked_at)
             due_at = since + TO_CONFIRM_ENDING
             yield build_todo(
                 TodoKind.SEAT_ENDING,
@@ -56,5 +57,5 @@ def _find_removals(connection: sa.Connection, principal: Principal, _now: dateti
 
 TODOS = (
     SelectedTodos((TodoKind.ASSEMBLY,), (Role.COMMITTEE,), _select),
-    ListedTodos((TodoKind.SEAT_ENDING,), (Role.COMMITTEE, Role.CLERK), _find_removals),
+    ListedTodos((TodoKind.SEAT_ENDING,), (Role.COMMITTEE, Role.CLERK), _find_waiting_removals),
 )

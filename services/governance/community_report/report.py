@@ -63,7 +63,10 @@ def replace_texts(content: ReportContent, texts: Mapping[ReportSubject, str]) ->
 
 
 def list_current(newest_first: Iterable[CommunityReport]) -> Iterator[CommunityReport]:
-    """Yield the reports that have not been replaced by a later report for the same quarter."""
+    """Yield the reports that have not been replaced by a later report for the same quarter.
+
+    A report `covers` its own community and that community's predecessors, so it replaces theirs too.
+    """
     covered = set[tuple[str, int, int]]()
     for each in newest_first:
         if (each.community, each.year, each.quarter) not in covered:
@@ -71,7 +74,7 @@ def list_current(newest_first: Iterable[CommunityReport]) -> Iterator[CommunityR
         covered.update((code, each.year, each.quarter) for code in each.covers)
 
 
-def shows_money(content: ReportContent, funds: Sequence[FundStatement]) -> bool:
-    """Return whether a report prints the amounts of these statements."""
+def matches_funds(content: ReportContent, funds: Sequence[FundStatement]) -> bool:
+    """Return whether the amounts in a report's section on money equal those of these fund statements."""
     lines = (line for each in content.sections if each.subject is ReportSubject.MONEY for line in each.lines)
     return [each.value.en for each in lines] == list(format_money(funds).values())

@@ -9,7 +9,7 @@ from chassis.features import ListedTodos
 from chassis.principal import Principal
 from contracts.todos import TO_CORRECT_REPORT, Todo, TodoKind
 from contracts.vocabulary import Role
-from services.governance.community_report.report import list_current, shows_money
+from services.governance.community_report.report import list_current, matches_funds
 from services.governance.community_report.repository import Reports
 from services.governance.funds.reads import find_first_change, list_statements
 from services.todos import build_todo
@@ -23,7 +23,7 @@ def _find_outdated(connection: Connection, principal: Principal, _now: datetime)
     for each in list_current(posted):
         until = each.content.last_day + timedelta(days=1)
         funds = list_statements(connection, *each.covers, since=each.content.first_day, until=until)
-        if not shows_money(each.content, funds):
+        if not matches_funds(each.content, funds):
             since = find_first_change(connection, each.covers, until=until, after=each.posted_at)
             yield build_todo(
                 TodoKind.REPORT_CORRECTION,

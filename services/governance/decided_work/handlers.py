@@ -103,7 +103,7 @@ def move_case(event: CaseMoved | CasePlaceCorrected, uow: UnitOfWork) -> None:
 
 
 def track_classified_case(event: CaseClassified, uow: UnitOfWork) -> None:
-    """Follow a classification, which may have given the case its place."""
+    """Update a classified case's work item, and its recorded community if classifying has changed that."""
     known = uow.store(ReportedCases).get(event.case_id)
     if known is not None and known.community != event.community:
         uow.store(ReportedCases).put(event.case_id, replace(known, community=event.community))

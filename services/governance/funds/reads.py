@@ -86,9 +86,10 @@ def list_statements(
 def find_first_change(
     connection: Connection, communities: Sequence[str], *, until: date, after: datetime
 ) -> datetime:
-    """Return when the first posting dated before `until` was recorded after the time `after`.
+    """Return when the books for the days before `until` were first changed after the time `after`.
 
-    If there is no such posting, return `after`.
+    This tells since when a report that was posted at `after` has been out of date. If nothing was recorded
+    for those days since then, return `after`.
     """
     query = sa.select(sa.func.min(posting.c.recorded_at)).where(
         equals_any(posting.c.holder, communities), posting.c.day < until, posting.c.recorded_at > after

@@ -90,13 +90,14 @@ def list_actions(
 def list_open_steps(hearing: Hearing, *, now: datetime) -> tuple[str, ...]:
     """Return the steps of registration, check-in and opinions that the hearing's state and time allow."""
     facts = GuardInput(by=Role.COMMITTEE, now=now, hearing=hearing)
-    refusals = {step: HEARING.refusals(hearing.state, step, facts) for step in _LISTED_APART}
-    # None means that the state or the role rules a step out. Only refusals about time count here.
-    return tuple(
-        step
-        for step, found in refusals.items()
-        if found is not None and not any(isinstance(each, TooEarly | RegistrationOver) for each in found)
-    )
+
+    def is_open(step: Step) -> bool:
+        refusals = HEARING.refusals(hearing.state, step, facts)
+        if refusals is None:  # the state or the role rules the step out
+            return False
+        return not any(isinstance(each, TooEarly | RegistrationOver) for each in refusals)
+
+    return tuple(step for step in _LISTED_APART if is_open(step))
 
 
 def _build_action_if_allowed(

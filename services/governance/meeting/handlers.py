@@ -278,7 +278,7 @@ def resolve_task(message: ResolveTask, uow: UnitOfWork) -> TaskReceipt:
     _authorize_chair(Step.ADOPT, uow)
     meeting = _load_meeting(message.meeting_id, uow)
     _check_can_decide(meeting, uow)
-    # The chair may record a resolution on the centre's own task, so the meeting must be on record.
+    # The task may be the centre's own, so attendance must show that a meeting decided, not the chair alone.
     _require_attendance(meeting, uow)
     return tasks.record_ruling(tasks.load(message.task_id, uow), message, uow, meeting_id=meeting.id)
 

@@ -99,9 +99,9 @@ def load_for_ruling(task_id: UUID, uow: UnitOfWork) -> Task:
     if not uow.principal.has(Role.DISPATCHER, Role.INSPECTOR):
         raise Forbidden
     task = load(task_id, uow)
-    if require_account(uow.principal) == task.proposed_by or (
-        task.department == GUIDANCE_CENTRE and not uow.principal.has(Role.INSPECTOR)
-    ):
+    is_own_task = require_account(uow.principal) == task.proposed_by
+    is_from_own_office = task.department == GUIDANCE_CENTRE and not uow.principal.has(Role.INSPECTOR)
+    if is_own_task or is_from_own_office:
         raise Forbidden("you or your office gave this task; leave the ruling to an inspector")
     return task
 

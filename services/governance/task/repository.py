@@ -50,6 +50,7 @@ class Tasks(TableStore[UUID, Task], table=committee_task):
     def list_for_meeting(self, meeting_id: UUID) -> list[Task]:
         """Return the tasks that were referred to a meeting, with this unit of work's changes."""
         found = {each.id: each for each in list_for_meetings(self.connection, [meeting_id])}
+        # Tasks that this unit of work has changed but not yet written replace their stored versions.
         tasks = (found | self._kept | self._staged).values()
         return [task for task in tasks if any(each.meeting_id == meeting_id for each in task.disputes)]
 

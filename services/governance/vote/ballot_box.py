@@ -73,7 +73,7 @@ class _CastingKeys(Store[UUID, bytes]):
             return load_vote_keys().add(vote_id, generate_key())
         # Try the key on a stored ballot, so that a lost key is noticed now and not at the count.
         key = load_vote_keys().read(vote_id) or b""
-        _unseal_all([earlier[0][0]], vote_id, key)
+        _unseal_all([sealed for (sealed,) in earlier], vote_id, key)
         return key
 
 
@@ -159,10 +159,11 @@ def list_secret_ballots(connection: sa.Connection, vote_id: UUID) -> list[ClearB
         for ballot_id, choice, nonce, on_paper, sealed in rows
         if sealed is None
     ]
-    if box := [sealed for *_, sealed in rows if sealed is not None]:
-        # An empty key fails like a wrong one.
+    still_sealed = [sealed for *_, sealed in rows if sealed is not None]
+    if still_sealed:
+        # A missing key is tried as an empty one, which raises VoteKeyMissing as a wrong key does.
         key = load_vote_keys().read(vote_id) or b""
-        found += [ClearBallot(vote_id, each) for each in _unseal_all(box, vote_id, key)]
+        found += [ClearBallot(vote_id, each) for each in _unseal_all(still_sealed, vote_id, key)]
     return found
 
 
@@ -175,6 +176,7 @@ def _unseal_all(sealed: Iterable[bytes], vote_id: UUID, key: bytes) -> list[Ball
 
 
 def _insert_shuffled(connection: sa.Connection, ballots: list[ClearBallot]) -> None:
+    """Insert unsealed ballots in random order, so that their order in the table reveals no voter."""
     rows = [
         {"vote_id": vote_id, "id": each.id, "choice": each.choice, "nonce": each.nonce, "on_paper": on_paper}
         for vote_id, each, on_paper in ballots
@@ -184,10 +186,11 @@ def _insert_shuffled(connection: sa.Connection, ballots: list[ClearBallot]) -> N
 
 
 def destroy_spent_keys(database: Database) -> None:
-    """Destroy the keys of votes that have not needed them for a day, unless a backup has done so.
+    """Destroy the ballot key of each vote that has not needed it for about a day (`KEY_GRACE`).
 
-    It reads only committed data, so a key is never destroyed before its ballots are stored decrypted. If a
-    restore has removed a vote, its key is kept for a day, in case the wrong backup was restored.
+    A backup may destroy such a key sooner. Only committed data is read, so a key is never destroyed before
+    its ballots are stored decrypted. If a restore has removed a vote, its key is kept for a day too, in case
+    the wrong backup was restored.
     """
     keys = load_vote_keys()
     if not (held := keys.list_votes()):

@@ -106,10 +106,10 @@ class CoOwnerAgreements(Journal[CoOwnerAgreement]):
 
 
 class CancelledParticipations(Journal[UUID]):
-    """The votes with boxes whose online ballots this unit of work destroys."""
+    """Deletes the record of who has voted, in the votes whose online ballots are being destroyed."""
 
     def write_many(self, rows: list[UUID]) -> None:
-        """Delete the participations, so that their voters can vote again."""
+        """Delete that record for each of these votes, so that its voters can vote again at a ballot box."""
         for vote_id in rows:
             direct.execute(self.connection, _FORGET_VOTERS, {"vote_id": vote_id})
 

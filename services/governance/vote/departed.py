@@ -96,9 +96,10 @@ def list_standing(vote: Vote) -> dict[UUID, str]:
 def list_dead_candidates(connection: Connection, vote: Vote) -> tuple[str, ...]:
     """Return the codes of the candidates who have died, except withdrawn ones and published winners."""
     won = {each.code for each in vote.winners} if vote.published_at else set()
-    codes = {each.account: each.code for each in vote.candidates if each.code not in {*won, *vote.withdrawn}}
-    gone = find_gone(connection, vote, codes)
-    return tuple(code for key, code in codes.items() if gone.get(key) is Departure.DIED)
+    left_out = {*won, *vote.withdrawn}
+    code_by_person = {each.account: each.code for each in vote.candidates if each.code not in left_out}
+    gone = find_gone(connection, vote, code_by_person)
+    return tuple(code for person, code in code_by_person.items() if gone.get(person) is Departure.DIED)
 
 
 def list_open_mandates(connection: Connection, vote: Vote) -> list[Mandate]:

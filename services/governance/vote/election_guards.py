@@ -114,7 +114,13 @@ def require_mandate_unused(facts: GuardInput) -> None:
 
 
 def require_polls_not_open(facts: GuardInput) -> None:
-    """The polls have not opened, since only the signing list shows who has voted there. Raises: Conflict."""
+    """The polls have not opened, since only the signing list shows who has voted there.
+
+    This guards the revoking of a proxy's mandate. Once the polling places are open, the proxy may have voted
+    on paper already, and the system would not know.
+
+    Raises: Conflict.
+    """
     if facts.have_polls_opened:
         raise Conflict("the polls are open; sign the list yourself before your proxy does")
 

@@ -123,7 +123,11 @@ def is_online_end_due(facts: GuardInput) -> bool:
 
 
 def has_second_chance(facts: GuardInput) -> bool:
-    """The online ballots were destroyed, and the polls have not opened."""
+    """The online ballots were destroyed, and the polls have not opened.
+
+    Ballots are destroyed if they are too few to stay secret. A proxy can then still be appointed, although
+    voting has begun.
+    """
     return facts.second_chance_until is not None and facts.now < facts.second_chance_until
 
 
@@ -331,14 +335,18 @@ def check_polling_times(facts: GuardInput) -> None:
         )
 
 
-def _check_online_end(until: datetime, opens_at: datetime, polls: datetime, *, has_minimum: bool) -> None:
-    if until <= opens_at:
+def _check_online_end(
+    online_until: datetime, opens_at: datetime, polls_open_at: datetime, *, has_minimum: bool
+) -> None:
+    if online_until <= opens_at:
         raise TimesNotInOrder("online voting has to end after it begins", field="online_until")
-    if has_minimum and polls - until < _SECOND_CHANCE:
+    gap = polls_open_at - online_until
+    # Online ballots below the minimum are destroyed, and their voters need time to arrange to vote again.
+    if has_minimum and gap < _SECOND_CHANCE:
         raise TimesNotInOrder(
             "online voting has to end at least two days before the polls open", field="online_until"
         )
-    if polls - until < _PRINTING:
+    if gap < _PRINTING:
         raise TimesNotInOrder(
             "online voting has to end at least an hour before the polls open, to print the lists",
             field="online_until",

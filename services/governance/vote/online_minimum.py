@@ -21,22 +21,25 @@ def end_online_voting(vote: Vote, uow: UnitOfWork) -> Vote:
     than None if there are none, which records that this check is done.
     """
     online = list_voted_online(uow.connection, vote.id)
-    if not 0 < len(online) < vote.announced_minimum:
+    are_too_few = 0 < len(online) < vote.announced_minimum
+    if not are_too_few:
         return replace(vote, destroyed=())
     assert vote.roll_id is not None, "a vote is announced with its roll"
     destroy_unopened(vote.id, uow)
     uow.store(CancelledParticipations).append(vote.id)
     electors = {*list_electors(uow.connection, vote.roll_id, online)}
-    holders = {each.holder for each in uow.store(MandateStore).get(vote.id) or () if each.giver in electors}
-    event = OnlineBallotsDestroyed(vote_id=vote.id, persons=tuple(sorted(electors | holders)), at=uow.now)
+    mandates = uow.store(MandateStore).get(vote.id) or ()
+    proxies = {each.holder for each in mandates if each.giver in electors}
+    event = OnlineBallotsDestroyed(vote_id=vote.id, persons=tuple(sorted(electors | proxies)), at=uow.now)
     uow.outbox.event(event, subject=f"destroyed:{vote.id}", sequence=1, ordering_key=str(vote.id))
     return replace(vote, destroyed=tuple(sorted(online)))
 
 
 def list_struck_off(connection: Connection, vote: Vote) -> frozenset[UUID]:
-    """Return the entitlements that have voted online, and so are left off the signing lists.
+    """Return the entitlements that have voted online, and so are left off the polling places' signing lists.
 
-    If there are too few, none is left off, even if the timer has not destroyed their ballots yet.
+    If fewer have voted online than the announced minimum, the set is empty: their ballots are or will be
+    destroyed, so they may vote on paper.
     """
     online = list_voted_online(connection, vote.id)
     return online if len(online) >= vote.announced_minimum else frozenset()

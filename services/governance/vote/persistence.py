@@ -60,7 +60,11 @@ def advance(vote: Vote, uow: UnitOfWork) -> Vote:
 
 
 def _has_quorum(vote: Vote, uow: UnitOfWork) -> bool:
-    """Return whether enough have taken part so far. No secret ballot is opened for that."""
+    """Return whether enough have taken part so far.
+
+    In a secret vote the voters are counted, so that no ballot has to be decrypted. Otherwise the ballots are
+    counted, with the papers that were handed in but are not entered yet.
+    """
     roll = load_roll(vote, uow)
     connection = uow.connection
     if vote.mode is BallotMode.SECRET:

@@ -34,7 +34,7 @@ _STALLED = sa.select(_vote.id).where(sa.func.cell_now() >= PASSES_AT).order_by(_
 
 
 def pass_to_district(database: Database) -> None:
-    """Let the district lead each stalled recall from now until its end."""
+    """Hand each recall vote whose committee has missed a time limit to the district, for good."""
     with database.writing(Context.for_system()) as uow:
         votes = uow.store(Votes)
         for vote_id in uow.connection.scalars(_STALLED).all():

@@ -65,12 +65,16 @@ def _select_votes(principal: Principal) -> Iterator[Query]:
 
 
 def _select_recalls(_principal: Principal) -> Iterator[Query]:
-    """Select the recalls that the district leads; it has a week for each step."""
-    objected = sa.select(sa.func.min(_objection.raised_at)).where(_IS_OPEN).scalar_subquery()
+    """Select the recall votes that the district leads and that wait for it; it has a week for each step.
+
+    The week starts with the oldest open objection or when the next step became possible, whichever is
+    earlier, but not before the district took over.
+    """
+    first_objection_at = sa.select(sa.func.min(_objection.raised_at)).where(_IS_OPEN).scalar_subquery()
     is_on_display = is_one_of(_vote.state, (State.ROLL_PUBLISHED, State.PUBLISHED))
-    waits_from = sa.func.least(
-        objected, sa.case((is_on_display, _CAN_GO_ON_AT), (_CAN_GO_ON_AT.is_not(None), _STATE_SINCE))
-    )
+    has_next_step = _CAN_GO_ON_AT.is_not(None)
+    step_possible_at = sa.case((is_on_display, _CAN_GO_ON_AT), (has_next_step, _STATE_SINCE))
+    waits_from = sa.func.least(first_objection_at, step_possible_at)
     since = sa.func.greatest(_vote.district_leads_since, waits_from, type_=_vote.drafted_at.type)
     named = {name: _vote[name] for name in ("title", "state", "community")}
     query = select_todos(

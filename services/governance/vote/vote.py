@@ -143,7 +143,10 @@ class Vote(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def announced_minimum(self) -> int:
-        """The number of online ballots that the notice requires beside the boxes; 0 if it requires none."""
+        """The fewest online ballots that are counted in a vote that also has ballot boxes; 0 for no minimum.
+
+        Fewer would not stay secret, so they are destroyed.
+        """
         return 0 if self.online_until is None else self.min_online_ballots
 
     @property
