@@ -187,12 +187,12 @@ def _link_path(due: DueDelivery, template: AnyTemplate) -> str:
 
 def _combine_reminders(notices: list[Notice]) -> Notice:
     """Combine reminders into one notice, which has the subject of the most serious."""
-    listed = sorted(notices, key=lambda each: (ORDER_REMINDERS.index(each.template), each.notice_id))
-    first = listed[0]
-    count = len(listed)
+    gravest_first = sorted(notices, key=lambda each: (ORDER_REMINDERS.index(each.template), each.notice_id))
+    first = gravest_first[0]
+    count = len(notices)
     # The subject counts only the cases that have the same kind of reminder as the first.
-    alike = len({each.number for each in listed if each.template == first.template})
-    del listed[_LISTED_REMINDERS:]
+    alike = len({each.number for each in notices if each.template == first.template})
+    listed = gravest_first[:_LISTED_REMINDERS]
     return replace(
         first,
         subject_zh=f"{first.subject_zh}等{alike}件" if first.subject_zh and alike > 1 else first.subject_zh,

@@ -127,7 +127,10 @@ def lock_due(connection: Connection, *, now: datetime, limit: int) -> list[DueDe
 def lock_unsent(
     connection: Connection, people: Iterable[UUID], templates: Iterable[str]
 ) -> list[DueDelivery]:
-    """Lock and return some people's first deliveries of some templates, whether or not they are due."""
+    """Lock and return the deliveries of these templates that are planned for these people, due or not.
+
+    Repeats of a message are left out, and so are deliveries that another process has locked.
+    """
     wanted = {"people": list(people), "templates": list(map(str, templates))}
     return [_to_delivery(row) for row in direct.rows(connection, _LOCK_UNSENT, wanted)]
 

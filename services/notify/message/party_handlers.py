@@ -19,7 +19,7 @@ WHERE person = ANY(:excluded) AND at <= :at AND case_id = :case_id AND starts_wi
 
 
 class MessageDeletions(Journal[CasePartiesInformed]):
-    """Deletes the messages about a mediation of those who are excluded from it."""
+    """When people are excluded from a mediation, deletes the messages that they have got about it."""
 
     flush_order: ClassVar[int] = 30
 

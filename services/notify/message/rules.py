@@ -100,12 +100,13 @@ def _is_called_off(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseDangerDismissed) and event.called_off is True
 
 
-def _is_written(event: NotifiedEvent) -> bool:
+def _is_answered_in_writing(event: NotifiedEvent) -> bool:
     return isinstance(event, intake.CaseEvent) and event.written is True
 
 
 def _needs_check(event: NotifiedEvent) -> bool:
-    return not _is_written(event)
+    """Return whether somebody has to check a case's result; a written answer needs no check."""
+    return not _is_answered_in_writing(event)
 
 
 def _is_danger(event: NotifiedEvent) -> bool:
@@ -194,9 +195,12 @@ def _moves_to_another_grid(event: NotifiedEvent) -> bool:
 
 
 def _gives_danger_a_grid(event: NotifiedEvent) -> bool:
-    """Return whether a danger has moved to a confirmed grid. An unconfirmed one has its own alarm."""
-    is_stated = isinstance(event, CaseEvent) and not event.place_unconfirmed
-    return is_stated and _moves_to_another_grid(event) and _is_danger(event)
+    """Return whether correcting a danger's place has moved it to another grid, whose worker must be told.
+
+    A place that is still unconfirmed does not count, because it raises an alarm of its own.
+    """
+    is_confirmed = isinstance(event, CaseEvent) and not event.place_unconfirmed
+    return is_confirmed and _moves_to_another_grid(event) and _is_danger(event)
 
 
 def _adds_a_danger(event: NotifiedEvent) -> bool:
@@ -322,6 +326,7 @@ def _is_for_community(event: NotifiedEvent) -> bool:
 
 
 def _is_leads_red_card(event: NotifiedEvent) -> bool:
+    """Return whether a red card for lateness is shown to an order's lead, rather than to a co-handler."""
     return (
         isinstance(event, dispatch.WorkOrderCardShown)
         and event.party == event.department
@@ -512,8 +517,8 @@ RULES: dict[type[NotifiedEvent], tuple[Rule, ...]] = {
     intake.CaseAnswered: (
         Rule(To.NEXT, Template.TO_CHECK, _needs_check),
         Rule(To.REPORTER, Template.ANSWERED, _needs_check),
-        Rule(To.NEXT, Template.TO_VISIT, _is_written),
-        Rule(To.REPORTER, Template.ANSWERED_IN_WRITING, _is_written),
+        Rule(To.NEXT, Template.TO_VISIT, _is_answered_in_writing),
+        Rule(To.REPORTER, Template.ANSWERED_IN_WRITING, _is_answered_in_writing),
         Rule(To.SUPPORTERS, Template.SUPPORTED_ANSWERED),
     ),
     intake.CaseHandlingChanged: (Rule(To.LEAD, Template.HANDLING_CHANGED),),

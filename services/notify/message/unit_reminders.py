@@ -59,8 +59,9 @@ class UnreadReminders(Store[_Key, _Unread]):
         }
 
     def save_many(self, changes: list[Change[_Key, _Unread]]) -> None:
-        """Raise the counts, in an order that avoids deadlocks."""
+        """Add each message's further reminders to its stored count, in key order to avoid deadlocks."""
         for key, unread in sorted((each.key, each.new) for each in changes if each.new.added):
+            # `name` is the key under which a message's `figures` hold the count.
             direct.execute(self.connection, _ADD, key._asdict() | unread._asdict() | {"name": MORE})
 
 
@@ -79,12 +80,13 @@ def gather_reminders(notes: Iterable[Note], event: NotifiedEvent, uow: UnitOfWor
         ):
             yield note
             continue
-        unit = event.party if isinstance(event, WorkOrderCardShown) else event.department
-        unit = event.community if unit == COMMUNITY_WORK else unit
+        department = event.party if isinstance(event, WorkOrderCardShown) else event.department
+        # All communities share one department code.
+        unit = event.community if department == COMMUNITY_WORK else department
         store = uow.store(UnreadReminders)
         key = _Key(note.person, note.template.value, unit)
         unread = store.get(key)
-        # A message that has gained a count in this batch is kept, since the store saves one for each key.
+        # If this batch has raised a message's count, keep adding to it: replacing it would lose that count.
         if unread is not None and (unread.added or note.at - unread.at < _GATHERED_FOR):
             store.put(key, unread._replace(added=unread.added + 1))
         else:
