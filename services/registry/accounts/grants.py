@@ -43,7 +43,7 @@ from services.registry.residents.people.settings import get_person_settings
 _QUIET = timedelta(minutes=1)
 # A second factor is named by the time at which it was set, because its secret is encrypted anew each period.
 # It is a part of the password's grant too: a password that has got a second factor must not work without it.
-_WAYS_IN = sa.text("""
+_CREDENTIALS = sa.text("""
 WITH factor AS (
     SELECT account_id, concat('set ', (
         SELECT extract(epoch FROM max(at)) FROM account_entry e
@@ -75,7 +75,7 @@ class Withdrawn(NamedTuple):
 
 
 def record_access(database: Database, context: Context, query: RecordAccess) -> None:
-    """Record the cell's present access in the key file."""
+    """Record in the key file who has access now, so that a restore cannot revive access that has ended."""
     if (periods := get_person_settings().vault.periods) is not None:
         write_record(database, context, query, periods, quiet=_QUIET)
 
@@ -83,13 +83,15 @@ def record_access(database: Database, context: Context, query: RecordAccess) -> 
 def write_record(
     database: Database, context: Context, query: RecordAccess, periods: PeriodKeys, *, quiet: timedelta
 ) -> None:
-    """Record the grants of all accounts, and the tokens and marks of the query.
+    """Update the access record in the key file with everything that gives access now.
 
-    If nothing has changed, the record is rewritten only once it is older than `quiet`.
+    That is each credential, open account and role, and the query's `tokens`. The query's `marks`, the cases
+    that became confidential later, are recorded too. If nothing has changed, the record is rewritten only
+    once it is older than `quiet`.
     """
     held: dict[str, Span | None] = dict.fromkeys(query.tokens)
     with database.writing(context) as uow:
-        held |= dict.fromkeys(hash_grant(*row) for row in uow.connection.execute(_WAYS_IN))
+        held |= dict.fromkeys(hash_grant(*row) for row in uow.connection.execute(_CREDENTIALS))
         for account in staff_reads.list_open_accounts(uow.connection):
             held |= {_hash_open(account): None, **_collect_roles(account, to_local_day(uow.now))}
         epoch = uow.epoch
@@ -97,39 +99,48 @@ def write_record(
     def observe(known: AccessRecord) -> AccessRecord:
         new = known.observe(held, query.marks, epoch=epoch, at=query.at)
         is_recent = known.until is not None and abs(query.at - known.until) < quiet
-        return known if is_recent and replace(new, until=known.until) == known else new
+        is_unchanged = replace(new, until=known.until) == known
+        return known if is_recent and is_unchanged else new
 
     periods.update_access(observe)
 
 
 def withdraw_ended(database: Database, known: AccessRecord) -> Withdrawn:
-    """Remove from a restored database the grants that ended after its backup. Safe to repeat."""
+    """Take from a restored database the access that ended after its backup. Safe to repeat.
+
+    Credentials are withdrawn, accounts closed again, and roles dropped or shortened, as the `known` record
+    says.
+    """
     closed, demoted = set[UUID](), set[UUID]()
     with database.writing(Context.for_system()) as uow:
         today = to_local_day(uow.now)
         locked_out = _withdraw_credentials(known, uow)
         for account in staff_reads.list_open_accounts(uow.connection):
             account_id = account.account_id
-            before = staff.list_appointments(account)
             if _hash_open(account) in known.ended:
                 define_account(staff.close(account, now=uow.now, today=today), uow)
                 staff_handlers.end_sign_in(account_id, uow)
                 record(uow, account_id, AccountAction.CLOSED)
                 closed.add(account_id)
-            elif (left := tuple(_narrow(account, known, today))) != before:
+                continue
+            left = tuple(_narrow(account, known, today))
+            if left != staff.list_appointments(account):
                 standing = msgspec.structs.asdict(compute_standing(left, today))
                 define_account(replace(account, appointments=left, **standing), uow)
                 record(uow, account_id, AccountAction.CHANGED, appointments=left)
                 demoted.add(account_id)
         return Withdrawn(
-            *(_list_logins(uow.connection, each) for each in (closed, locked_out - closed, demoted))
+            closed=_list_logins(uow.connection, closed),
+            passwords=_list_logins(uow.connection, locked_out - closed),
+            roles=_list_logins(uow.connection, demoted),
         )
 
 
 def _withdraw_credentials(known: AccessRecord, uow: UnitOfWork) -> set[UUID]:
     """Withdraw the credentials that have ended; return the accounts that need a new invitation."""
-    connection, locked_out = uow.connection, set[UUID]()
-    for kind, account_id, value in connection.execute(_WAYS_IN).all():
+    connection = uow.connection
+    locked_out = set[UUID]()
+    for kind, account_id, value in connection.execute(_CREDENTIALS).all():
         if hash_grant(kind, account_id, value) not in known.ended:
             continue
         match kind:
@@ -146,7 +157,7 @@ def _withdraw_credentials(known: AccessRecord, uow: UnitOfWork) -> set[UUID]:
             case "identity":
                 identity_repository.remove(connection, account_id)
                 record(uow, account_id, AccountAction.IDENTITY_REMOVED)
-            case _:
+            case _:  # a recovery code
                 connection.execute(_DELETE_CODE, {"id": account_id, "code": value})
     return locked_out
 
@@ -161,8 +172,9 @@ def _collect_roles(account: Account, today: date) -> dict[str, Span]:
         last = each.last_day or date.max
         for role in each.roles:
             grant = _hash_role(account, each, role)
-            other = spans.get(grant, (first, last))
-            spans[grant] = min(first, other[0]), max(last, other[1])
+            # Several appointments may give the same role; its span then covers them all.
+            known_first, known_last = spans.get(grant, (first, last))
+            spans[grant] = min(first, known_first), max(last, known_last)
     return spans
 
 
@@ -197,11 +209,15 @@ def _narrow(account: Account, known: AccessRecord, today: date) -> Iterator[Appo
 
 
 def _hash_open(account: Account) -> str:
-    """Return the grant that stands for an account's not being closed."""
+    """Return the hash under which the access record notes that this account is open."""
     return hash_grant("open", account.account_id)
 
 
 def _hash_role(account: Account, appointment: Appointment, role: Role) -> str:
+    """Return the hash under which the access record notes an account's role at its place.
+
+    Only the places that the role needs go into it, such as the department for a department's officer.
+    """
     places = {
         "community": appointment.community,
         "grid": appointment.grid,

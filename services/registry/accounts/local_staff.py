@@ -50,6 +50,6 @@ def _list_names_by_place(connection: Connection) -> dict[str, tuple[str, ...]]:
     officers = AccountStore.read(connection, _IN_DEPARTMENTS, {}) if areas else []
     for account, _ in officers:
         if area := areas.get(account.department or ""):
-            street = area[0]
+            street, *_communities = area
             names[street].add(account.display_name)
     return {code: tuple(sorted(each)) for code, each in names.items()}

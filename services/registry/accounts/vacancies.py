@@ -49,12 +49,12 @@ def _find_vacancies(connection: Connection) -> VacanciesChanged:
     # Whoever also works for a street office may not judge its work, so the centre has to stand in.
     areas = load_areas(connection)
     impartial = [each for each in staff if Role.DEPARTMENT not in each.roles or each.department not in areas]
-    grids = {
-        code for each in _with_role(impartial, Role.GRID_WORKER) for code in (each.grid, *each.further_grids)
-    }
+    grid_workers = _with_role(impartial, Role.GRID_WORKER)
+    with_worker = {code for each in grid_workers for code in (each.grid, *each.further_grids)}
+    with_clerk = {each.community for each in _with_role(impartial, Role.CLERK)}
     return VacanciesChanged(
-        grids=tuple(sorted(tiers.keys() - grids)),
-        windows=tuple(sorted(above_grids - {each.community for each in _with_role(impartial, Role.CLERK)})),
+        grids=tuple(sorted(tiers.keys() - with_worker)),
+        windows=tuple(sorted(above_grids - with_clerk)),
         units=tuple(sorted(units)),
         roles=tuple(role for role in sorted(CENTRE) if not _with_role(staff, role)),
     )

@@ -26,26 +26,34 @@ def may_see(principal: Principal, committee: Committee, term: Term) -> bool:
 
 
 def may_confirm_ending(principal: Principal, committee: Committee, holder: Holder) -> bool:
-    """Return whether the caller can be the second person who ends a post."""
+    """Return whether the caller may confirm that a committee member's post ends, as somebody has recorded.
+
+    The member, a supervisor or the district may confirm it, but not whoever recorded it.
+    """
     is_holder = principal.account == holder.account_id or (
         principal.is_in_person and principal.account == holder.person_id
     )
-    is_second = holder.ending is not None and holder.ending.by != principal.account
-    return is_second and (is_holder or _oversees(principal, committee))
+    is_recorded_by_other = holder.ending is not None and holder.ending.by != principal.account
+    return is_recorded_by_other and (is_holder or _oversees(principal, committee))
 
 
 def may_reject_ending(principal: Principal, committee: Committee, holder: Holder) -> bool:
-    """Return whether the caller may drop the recorded end of a post. An appraisal is corrected instead."""
+    """Return whether the caller may reject the recorded end of a post, so that the member stays.
+
+    A supervisor or the district may. If the post ends because the member failed an appraisal, nobody may: the
+    appraisal has to be corrected instead.
+    """
     ending = holder.ending
     return ending is not None and not ending.is_by_appraisal and _oversees(principal, committee)
 
 
 def may_confirm_supervisors(principal: Principal, waiting: Supervisors) -> bool:
-    """Return whether the caller can be the second person who replaces supervisors."""
+    """Return whether the caller may confirm new supervisors: district staff who did not record the list."""
     return principal.has(*DISTRICT) and principal.account != waiting.recorded_by
 
 
 def _oversees(principal: Principal, committee: Committee) -> bool:
+    """Return whether the caller is district staff, or one of the committee's supervisors in person."""
     return principal.has(*DISTRICT) or (principal.is_in_person and principal.account in committee.supervising)
 
 

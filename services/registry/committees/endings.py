@@ -58,7 +58,9 @@ def add_ending(
     committee: Committee, term: Term, holder: Holder, ending: Ending, uow: UnitOfWork
 ) -> Committee:
     """Record the end of a post, and tell those who can confirm it."""
-    notify(CommitteeNews.MEMBER_LEAVING, term.election_id, _list_concerned(committee, holder), uow)
+    notify(
+        CommitteeNews.MEMBER_LEAVING, term.election_id, _list_holder_and_supervisors(committee, holder), uow
+    )
     return committee.replace_term(term.replace_holder(replace(holder, endings=(*holder.endings, ending))))
 
 
@@ -66,7 +68,7 @@ def drop_ending(
     committee: Committee, term: Term, holder: Holder, ending: Ending, uow: UnitOfWork
 ) -> Committee:
     """Drop the recorded end of a post, and tell those who were asked to confirm it."""
-    notify(CommitteeNews.MEMBER_STAYS, term.election_id, _list_concerned(committee, holder), uow)
+    notify(CommitteeNews.MEMBER_STAYS, term.election_id, _list_holder_and_supervisors(committee, holder), uow)
     return committee.replace_term(term.replace_holder(_remove_ending(holder, ending)))
 
 
@@ -84,6 +86,7 @@ def refuse_loss_of_seat(before: Account, after: Account, uow: UnitOfWork) -> Non
 def _confirm_ending(
     committee: Committee, term: Term, holder: Holder, ending: Ending, uow: UnitOfWork
 ) -> Committee:
+    """End a member's post and rights, and tell them. A failed appraisal makes it a dismissal."""
     holder = _remove_ending(holder, ending)
     committee = committee.replace_term(term.replace_holder(holder))
     if ending.is_by_appraisal:
@@ -97,7 +100,7 @@ def _remove_ending(holder: Holder, ending: Ending) -> Holder:
     return replace(holder, endings=tuple(each for each in holder.endings if each != ending))
 
 
-def _list_concerned(committee: Committee, holder: Holder) -> tuple[UUID, ...]:
+def _list_holder_and_supervisors(committee: Committee, holder: Holder) -> tuple[UUID, ...]:
     return (holder.person_id, holder.account_id, *committee.supervising)
 
 

@@ -226,9 +226,11 @@ def list_supervisory_committees(
 def list_waiting_supervisors(
     connection: Connection, committees: Sequence[Committee], principal: Principal
 ) -> tuple[views.WaitingSupervisors, ...]:
-    """Return the lists of supervisors that wait for a second person."""
+    """Return the new lists of supervisors that somebody has recorded and the district has yet to confirm."""
     lists = {
-        each.community: new for each in committees if (new := each.supervisors and each.supervisors.waiting)
+        each.community: each.supervisors.waiting
+        for each in committees
+        if each.supervisors and each.supervisors.waiting
     }
     names = load_names(connection, [person for each in lists.values() for person in each.members])
     return tuple(

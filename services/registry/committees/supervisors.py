@@ -52,7 +52,7 @@ def record_supervisors(message: RecordSupervisors, uow: UnitOfWork) -> Committee
 
 
 def decide_supervisors(message: DecideSupervisors, uow: UnitOfWork) -> CommitteeReceipt:
-    """确认更换: put the waiting list in force, or drop it. Raises: Forbidden, Conflict."""
+    """确认更换: confirm or reject a community's new list of supervisors. Raises: Forbidden, Conflict."""
     if not uow.principal.has(*DISTRICT):
         raise Forbidden
     committee = uow.store(Committees).lock_by_community(message.community)
@@ -84,13 +84,15 @@ def _replace_or_wait(committee: Committee, chosen: Supervisors, uow: UnitOfWork)
         raise Conflict("another list of supervisors waits; ask the district to confirm or drop it first")
     is_recent = present.recorded_at is not None and uow.now < present.recorded_at + TO_CORRECT_SLIP
     own_recent_entries = present.entered if is_recent and present.recorded_by == chosen.recorded_by else ()
-    seated = load_names(uow.connection, present.members).keys() - own_recent_entries
-    removed = seated - set(chosen.members)
+    living = load_names(uow.connection, present.members).keys()
+    protected = living - own_recent_entries
+    removed = protected - set(chosen.members)
     # The chair is the first member of a list.
-    replaced_chair = seated.intersection(present.members[:1]) - {chosen.members[0]}
+    replaced_chair = protected.intersection(present.members[:1]) - {chosen.members[0]}
     if removed or replaced_chair:
         return replace(committee, supervisors=replace(present, waiting=chosen))
     if own_recent_entries:
+        # A correction keeps the first entry's time, so that it does not prolong the time for corrections.
         chosen = replace(
             chosen, recorded_at=present.recorded_at, entered=(*own_recent_entries, *chosen.entered)
         )

@@ -77,7 +77,10 @@ def _list_duties(committee: Committee, term: Term) -> Iterator[tuple[TodoKind, d
 
 
 def _find_endings(connection: Connection, _principal: Principal, _now: datetime) -> Iterator[Todo]:
-    """Yield a to-do for each end of a post that waits for confirmation, also to whoever recorded it."""
+    """Yield a to-do for each committee post whose recorded end waits for confirmation.
+
+    Whoever recorded the end gets the to-do too.
+    """
     waiting = [
         (committee, term, holder.person_id, holder.ending)
         for committee in list_committees(connection)
@@ -86,7 +89,7 @@ def _find_endings(connection: Connection, _principal: Principal, _now: datetime)
     ]
     if not waiting:
         return
-    incumbents = Incumbents(connection, [each[0] for each in waiting])
+    incumbents = Incumbents(connection, [committee for committee, *_ in waiting])
     for committee, term, person_id, ending in waiting:
         if incumbents.community_exists(committee):
             yield build_todo(
@@ -102,9 +105,13 @@ def _find_endings(connection: Connection, _principal: Principal, _now: datetime)
 def _find_waiting_supervisors(
     connection: Connection, _principal: Principal, _now: datetime
 ) -> Iterator[Todo]:
+    """Yield a to-do for each community whose new list of supervisors waits for confirmation."""
     for each in list_committees(connection):
-        if since := each.supervisors and each.supervisors.waiting and each.supervisors.waiting.recorded_at:
-            code, due_at = each.community, since + TO_CONFIRM_ENDING
+        waiting = each.supervisors.waiting if each.supervisors else None
+        if waiting and waiting.recorded_at:
+            code = each.community
+            since = waiting.recorded_at
+            due_at = since + TO_CONFIRM_ENDING
             yield build_todo(
                 TodoKind.SEAT_ENDING, code, since, key=f"supervisors:{code}", community=code, due_at=due_at
             )

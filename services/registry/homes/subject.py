@@ -150,8 +150,8 @@ def find_dead_members(stays: Sequence[Stay]) -> set[UUID]:
 
     Somebody who died before any of the present residents moved in is left out.
     """
-    first = min(find_arrivals(stays).values(), default=date.min)
-    return {each.person_id for each in stays if each.died_here and first <= (each.until or date.max)}
+    first_arrival = min(find_arrivals(stays).values(), default=date.min)
+    return {each.person_id for each in stays if each.died_here and first_arrival <= (each.until or date.max)}
 
 
 def find_household_starts(stays: Sequence[Stay]) -> dict[str, date]:

@@ -152,9 +152,10 @@ def _is_vendor_failure(outcome: Outcome) -> bool:
 
 
 def _apply_budgets(database: Database, channel: Channel, due: list[ClaimedDelivery]) -> dict[UUID, Outcome]:
-    """Return the outcomes of the deliveries that would exceed a recipient's budget.
+    """Return the outcomes of the deliveries that must be held back, because a recipient's limit is reached.
 
-    Only one process at a time sends on a channel, so the counts cannot change meanwhile.
+    The most important deliveries use up the limits first. Only one process at a time sends on a channel, so
+    the counts cannot change meanwhile.
     """
     budgets = list_budgets(channel, get_delivery_settings(), now=due[0].attempted_at)
     if not budgets:
@@ -162,16 +163,16 @@ def _apply_budgets(database: Database, channel: Channel, due: list[ClaimedDelive
     with database.autocommitting() as connection:
         counts = [(each, repository.count_sent(connection, due, since=each.since)) for each in budgets]
     held = {}
-    for each in sorted((each for each in due if not each.expired), key=_rank):
-        found = (
-            hold_back(channel, each.notice, budget, used=used[each.recipient_index])
-            for budget, used in counts
-        )
-        if outcome := next(filter(None, found), None):
-            held[each.delivery_id] = outcome
-        else:
-            for _, used in counts:
-                used[each.recipient_index] += 1
+    unexpired = (each for each in due if not each.expired)
+    for delivery in sorted(unexpired, key=_rank):
+        recipient = delivery.recipient_index
+        for budget, sent in counts:
+            if outcome := hold_back(channel, delivery.notice, budget, used=sent[recipient]):
+                held[delivery.delivery_id] = outcome
+                break
+        if delivery.delivery_id not in held:
+            for _, sent in counts:
+                sent[recipient] += 1
     return held
 
 

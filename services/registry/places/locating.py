@@ -50,10 +50,11 @@ def find_grid(database: Database, principal: Principal, query: FindGrid) -> Grid
 
 
 def locate_homes(database: Database, _context: Context, query: LocateHomes) -> dict[UUID, ChosenPlace]:
-    """Return the homes of these persons, as places of their cases."""
+    """Return each person's present home, in the form in which a case names its place."""
     with database.reading() as connection:
         homes = connection.execute(_HOMES, {"ids": list(query.person_ids)}).all()
-    return {key: place for key, household in homes if (place := _choose_place(database, household).place)}
+    found = ((person_id, _choose_place(database, household).place) for person_id, household in homes)
+    return {person_id: place for person_id, place in found if place}
 
 
 def locate_places(database: Database, principal: Principal, query: LocatePlaces) -> tuple[PlacePath, ...]:

@@ -50,6 +50,7 @@ class Offices:
         return units | {office for office, street in self.streets.items() if street in units}
 
     def _list_streets(self, department: Department) -> tuple[str, ...]:
+        """Return a street office's streets, including any that end; empty for other departments."""
         if department.remit is None or department.remit.kind is not RemitKind.STREET:
             return ()
         places = (
@@ -58,11 +59,14 @@ class Offices:
         return tuple(each.code for each in places if each and each.tier is Tier.STREET)
 
     def _follow_street(self, office: Department) -> Department:
-        """Remove an office whose streets have all ended; otherwise keep it, without the ended streets."""
+        """Return a department as it will be once the plan has ended or restored its streets.
+
+        An office whose streets have all ended is removed. If some are left or come back, it works on without
+        the ended ones.
+        """
         own = self._list_streets(office)
-        if office.remit is None or all(
-            code in self._tree.before and code in self._tree.after for code in own
-        ):
+        is_unaffected = all(code in self._tree.before and code in self._tree.after for code in own)
+        if office.remit is None or is_unaffected:
             return office
         if not any(code in self._tree.after for code in own):
             return replace(office, removed=True, remit=replace(office.remit, places=own))

@@ -44,29 +44,34 @@ class Directory:
         return street, plain.partition(street)[2] if street else text
 
     def is_in_street(self, *, community: str, unit: str) -> bool:
-        """Return whether somebody works for a street or in one, rather than for the district."""
-        if self.split_street(unit)[0]:
+        """Return whether somebody works for a street or in one, rather than for the district.
+
+        `community` and `unit` are the cells of their row in a list of staff; `unit` is their employer.
+        """
+        street_in_unit, _ = self.split_street(unit)
+        if street_in_unit:
+            # A department may have a street in its name without being that street's office.
             found = self.find_department(unit)
             return found is None or any(list_offices(each.code, [found]) for each in self._streets)
         if unit and (self.find_department(unit) or (self.is_centre(unit) and _ABOVE_STREETS.match(unit))):
-            return False
-        above = {each.parent for each in self._names.find_communities(community or unit)}
-        return bool(
-            any(each.code in above for each in self._streets)
-            or find_streets(self.street, self._streets)
-            or _A_STREET.fullmatch(self.street)
-        )
+            return False  # a department, or the district's own centre
+        parents = {each.parent for each in self._names.find_communities(community or unit)}
+        if any(each.code in parents for each in self._streets):
+            return True
+        # Otherwise the row must name a street: a known one, or something that looks like one.
+        return bool(find_streets(self.street, self._streets) or _A_STREET.fullmatch(self.street))
 
     def is_part_of_office(self, unit: str) -> bool:
         """Return whether a unit is a street's office or a part of one, as 党政办 is and a school is not."""
-        rest = self.split_street(unit)[1]
+        _, rest = self.split_street(unit)
         is_community = self._names.find_communities(_OF_THE_SERVICE_CENTRE.sub("", rest))
         return not is_community and _PART_OF_AN_OFFICE.fullmatch(rest) is not None
 
     def get_office(self, community: str) -> Department:
-        """Return a street's office: of the named street, else of the community's, else of the only one.
+        """Return the street office for a row of a list of staff. Raises: RowError.
 
-        Raises: RowError.
+        The street is the one that the row names, or else that of its `community`, or else the district's only
+        street.
         """
         if self.street:
             found = find_streets(self.street, self._streets)

@@ -78,15 +78,22 @@ def parse_local_roles(text: str, *, in_community: bool) -> tuple[Role, ...]:
 
 
 def _parse_local_role(post: str, *, in_community: bool) -> Role:
-    """Return the role for one post in a street or a village. Raises: RowError."""
+    """Return the role for one post in a street or a village. Raises: RowError.
+
+    Grid workers and committee members always get those roles. Other posts of a street, such as 镇调度员, give
+    `DEPARTMENT`. In a village or a community, a post that names another role, such as 村调度员, gives
+    `CLERK`.
+    """
     of_street, of_village = _OF_A_STREET.match(post), _OF_A_VILLAGE.match(post)
-    title = post[prefix.end() :] if (prefix := of_street or of_village) else post
+    prefix = of_street or of_village
+    title = post[prefix.end() :] if prefix else post
     named = _find_named_role(title)
     if named in (Role.GRID_WORKER, Role.COMMITTEE):
         return named
     if of_street:
         return Role.DEPARTMENT
-    if not (in_community or of_village or post.startswith("社区")):
+    is_community_post = in_community or of_village or post.startswith("社区")
+    if not is_community_post:
         return Role.DEPARTMENT if named else _parse_role(post, in_department=True)
     # What remains of a post such as 村长 without its prefix.
     if title in ("", "长"):

@@ -178,9 +178,9 @@ def _parse_appointments(line: Line, directory: Directory) -> Iterator[Appointmen
 
 
 def _read_local_unit(unit: str, directory: Directory) -> str:
-    """Return `unit` if it names communities, or "" if it is the street office or a department.
+    """Return the employer `unit` of somebody who works in a street, if it names one or more communities.
 
-    Raises: RowError.
+    Return "" if it is the street office or a department. Raises: RowError if it is none of these.
     """
     if directory.is_part_of_office(unit) or directory.find_department(unit):
         return ""

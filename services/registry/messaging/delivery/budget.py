@@ -34,7 +34,9 @@ def list_budgets(channel: Channel, settings: DeliverySettings, *, now: datetime)
         midnight = datetime.combine(to_local_day(now), time(), SHANGHAI)
         return (Budget(midnight, settings.sms.texts_a_day, _RESERVED_TEXTS),)
     if channel is Channel.WECOM:
-        return Budget(now - timedelta(seconds=70), 30, 10), Budget(now - timedelta(seconds=3610), 1000, 100)
+        per_minute = Budget(since=now - timedelta(seconds=70), limit=30, reserved=10)
+        per_hour = Budget(since=now - timedelta(seconds=3610), limit=1000, reserved=100)
+        return per_minute, per_hour
     return ()
 
 

@@ -55,7 +55,7 @@ def name_district(command: NameDistrict, uow: UnitOfWork) -> DistrictView:
 
 
 def _move_children(places: Collection[Place], old: Collection[str], new: str, uow: UnitOfWork) -> None:
-    """Put the streets and communities under the district's new code, in all their versions."""
+    """Give the places directly under an `old` district code the parent `new`, in all their versions."""
     for each in places:
         if each.parent in old:
             moved = msgspec.structs.replace(each, parent=new)

@@ -109,11 +109,12 @@ def map_qualifiers(places: Sequence[Place]) -> dict[str, str]:
     """Map each community whose name is ambiguous to the name of its street."""
     streets = {each.code: each.name_zh for each in places if each.tier is Tier.STREET}
     communities = [each for each in places if each.tier is Tier.COMMUNITY]
-    parents = Counter(name for name, _ in {(each.name_zh, each.parent) for each in communities})
+    names_with_parents = {(each.name_zh, each.parent) for each in communities}
+    parents_per_name = Counter(name for name, _ in names_with_parents)
     return {
         each.code: streets[each.parent]
         for each in communities
-        if each.parent in streets and parents[each.name_zh] > 1
+        if each.parent in streets and parents_per_name[each.name_zh] > 1
     }
 
 
@@ -198,18 +199,21 @@ class PlaceNames:
             return places
         # A grid's street is its community's parent; a community's street is its own parent.
         above = [(each, self._by_code.get(each.parent or "", each).parent) for each in places]
-        return [each for each, parent in above if parent in named] or [
-            each for each, parent in above if parent not in self._streets
-        ]
+        in_street = [each for each, parent in above if parent in named]
+        return in_street or [each for each, parent in above if parent not in self._streets]
 
     def _find_with_street(self, typed: str) -> list[Place]:
         """Return the communities that a text names together with a street, such as `青石镇槐坪村`."""
         text = fold_text(compact(typed))[:_MAX_LENGTH]
         for street in self._streets.values():
-            before, name, after = text.partition(_make_street_key(street.name_zh))
+            before, street_name, after = text.partition(_make_street_key(street.name_zh))
+            if not street_name:
+                continue
+            # The community follows the street or, as in 槐坪村(青石镇), comes before it.
             rest = _AFTER_STREET.sub("", after).strip(f"{_SIGNS}()") or before.strip(f"{_SIGNS}()")
-            if name and (found := self._communities.get(make_community_key(rest))):
+            if found := self._communities.get(make_community_key(rest)):
                 return self.keep_in_street(found, street.name_zh)
+        # No known street has helped, so drop whatever looks like a street's name from the start.
         return self._communities.get(_STREET_BEFORE.sub("", make_community_key(typed)), [])
 
     def find_grids(self, typed: str, *, community: str | None = None) -> list[Place]:

@@ -90,7 +90,7 @@ def is_code(text: str) -> bool:
 
 
 def list_heir_tiers(place: Place) -> tuple[Tier, ...]:
-    """Return the tiers of the places that may succeed a place."""
+    """Return the tiers that a place's successor may have: its own, but streets and communities may mix."""
     return UNITS if place.tier in UNITS else (place.tier,)
 
 

@@ -58,11 +58,15 @@ def list_places(database: Database, query: ListPlaces) -> tuple[PlaceView, ...]:
     views = _build_views_with_earlier_names(
         found, PlaceView, list_earlier_names(versions), ReferenceKind.PLACE
     )
-    return _name_streets(views, units)
+    return _add_street_names(views, units)
 
 
-def _name_streets(views: tuple[PlaceView, ...], units: list[Place]) -> tuple[PlaceView, ...]:
-    """Return the views with the names of their streets."""
+def _add_street_names(views: tuple[PlaceView, ...], units: list[Place]) -> tuple[PlaceView, ...]:
+    """Return the views with each community's `street` filled in.
+
+    A community whose name also occurs in another street gets its street's name as `qualifier` too, and so do
+    its grids.
+    """
     streets = {each.code: each.name_zh for each in units if each.tier is Tier.STREET}
     if not streets:
         return views

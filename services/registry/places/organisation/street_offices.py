@@ -24,11 +24,11 @@ _DISTRICT_BEFORE = re.compile(r"^\w{2,8}?[区县](?=\w{2,}街道|\w{2,}[镇乡])
 
 
 def list_own_streets(name: str, streets: Collection[Place]) -> tuple[str, ...] | None:
-    """Return the streets of the street office that has this name, or None if it is no street office's name.
+    """Tell from a department's name whether it is a street office, and of which street.
 
-    The tuple has the code of one street, or is empty if the street is unknown. Short names such as
-    `城关办事处` and `青石镇` count as an office's only if their street is among `streets`, since other bodies
-    have a 办事处 too.
+    Return None if it is no street office, the street's code in a tuple if it is the office of one of
+    `streets`, and an empty tuple if its street is unknown. Short names such as `城关办事处` and `青石镇`
+    count only if their street is known, since other bodies have a 办事处 too.
     """
     found = _OFFICE.fullmatch(compact(name))
     if found is None:
@@ -51,7 +51,10 @@ def list_offices(street: str, departments: Iterable[Department]) -> list[Departm
 def list_district_wide(
     categories: Iterable[Category], departments: Iterable[Department], on: date
 ) -> set[str]:
-    """Return the departments that cannot become local: those that lead a category or supervise."""
+    """Return the departments that must serve the whole district, and so cannot be limited to some places.
+
+    They are those that lead a category on the day `on`, or supervise another department.
+    """
     current = (each for each in categories if each.valid_to is None or on < each.valid_to)
     leads = {each.department for each in current if each.department}
     supervisors = {each.remit.supervisor for each in departments if each.remit}
@@ -76,7 +79,7 @@ def follow_streets(
         offices = list_offices(street.code, found.values())
         old = before.get(street.code)
         if street.valid_to is not None:
-            updated = [_take_street(each, street.code) for each in offices]
+            updated = [_remove_street(each, street.code) for each in offices]
         elif offices:
             updated = [_rename(each, old, street) for each in offices if old]
         else:
@@ -98,6 +101,7 @@ def _find_by_name(
 
 
 def _build_office(street: Place, taken: Collection[str]) -> Department:
+    """Return a new office for a street, such as 青石镇人民政府, with a code that is not `taken`."""
     name = normalise_street_name(street.name_zh)
     name = (name + ("人民政府" if name.endswith(("镇", "乡")) else "办事处"))[:MAX_NAME_LENGTH]
     english = name if street.name_en == street.name_zh else street.name_en[:MAX_NAME_LENGTH]
@@ -113,7 +117,7 @@ def _rename(office: Department, old: Place, new: Place) -> Department:
     return replace(office, name_zh=named.name_zh, name_en=named.name_en, former=", ".join(former))
 
 
-def _take_street(office: Department, street: str) -> Department:
+def _remove_street(office: Department, street: str) -> Department:
     """Remove a street from an office's remit, and remove the office if it has no other place."""
     remit = office.remit or NEW_REMIT
     rest = tuple(each for each in remit.places if each != street)

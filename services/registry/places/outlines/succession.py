@@ -22,14 +22,14 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
     current = {code: each for code, each in places.items() if each.exists_on(today)}
     stored = {each.code: each for each in loaded}
     own = {code: each for code, each in stored.items() if code in current}
+    # The stored outlines that together make up each present place.
     parts = defaultdict(list, {code: [each] for code, each in own.items()})
     grids = {code: each for code, each in current.items() if each.tier is Tier.GRID}
     # The outlines of grids that may have changed community, each with its present community.
     moved = [(own[code], each.parent) for code, each in grids.items() if each.parent_since and code in own]
     # Hand the outlines of ended places to their successors, the most recently ended first.
-    for code in sorted(
-        stored.keys() - own.keys(), key=lambda each: places[each].valid_to or today, reverse=True
-    ):
+    ended = stored.keys() - own.keys()
+    for code in sorted(ended, key=lambda each: places[each].valid_to or today, reverse=True):
         heir = places[code]
         point = _find_inner_point(stored[code])
         while heir.code not in current and heir.successor:
@@ -39,15 +39,7 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
             parts[heir.code].append(stored[code])
             if heir.tier is Tier.GRID:
                 moved.append((stored[code], heir.parent))
-    points = [(_find_inner_point(each), community) for each, community in moved]
-    communities = [code for code, each in current.items() if each.tier is Tier.COMMUNITY]
-    for code in communities:
-        # A community's outline must cover a moved grid exactly if that grid now belongs to it.
-        is_outdated = any(_covers(parts[code], point) != (owner == code) for point, owner in points)
-        if is_outdated:
-            of_grids = [parts[key] for key, each in grids.items() if each.parent == code]
-            if of_grids and all(of_grids):
-                parts[code] = [each for drawn in of_grids for each in drawn]
+    _redraw_communities(parts, current, moved)
     return [
         Outline(
             code=code,
@@ -59,12 +51,37 @@ def draw_present(loaded: Iterable[Outline], places: Mapping[str, Place], today: 
     ]
 
 
+def _redraw_communities(
+    parts: defaultdict[str, list[Outline]],
+    current: Mapping[str, Place],
+    moved: Iterable[tuple[Outline, str | None]],
+) -> None:
+    """Replace each outdated outline of a community in `parts` by those of its grids, if all have one.
+
+    `moved` pairs grids' outlines with their present communities. A community's outline is outdated if it
+    misses such a grid of its own, or covers one of another community.
+    """
+    points = [(_find_inner_point(each), community) for each, community in moved]
+    grids = {code: each for code, each in current.items() if each.tier is Tier.GRID}
+    communities = [code for code, each in current.items() if each.tier is Tier.COMMUNITY]
+    for code in communities:
+        is_outdated = any(_covers(parts[code], point) != (owner == code) for point, owner in points)
+        if is_outdated:
+            of_grids = [parts[key] for key, each in grids.items() if each.parent == code]
+            if of_grids and all(of_grids):
+                parts[code] = [each for drawn in of_grids for each in drawn]
+
+
 def _covers(outlines: Iterable[Outline], point: Point) -> bool:
     return any(contains(each.polygons, point) for each in outlines)
 
 
 def _find_inner_point(outline: Outline) -> Point:
-    """Return a point inside an outline: at half its height, midway between the first two edges."""
+    """Return a point inside an outline, even a concave one.
+
+    A horizontal line is drawn through the first polygon at half its height. The point lies midway between the
+    two westernmost places where that line crosses an edge.
+    """
     rings = outline.polygons[0]
     heights = [y for _, y in rings[0]]
     y = (min(heights) + max(heights)) / 2

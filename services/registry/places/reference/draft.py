@@ -92,10 +92,10 @@ class Draft:
         new = self._add_consequences(list(self._iter_new_versions(named)), {each.code for each in named})
         self._check_renamed([each.definition for each in new if isinstance(each.definition, Place)])
         self._check_numbers([each.definition for each in new])
-        return self._validate_and_store([*new, *self._iter_offices(new)])
+        return self._validate_and_store([*new, *self._iter_office_changes(new)])
 
     def list_district_wide(self) -> set[str]:
-        """Return the departments that cannot become local."""
+        """Return the departments that must serve the whole district: they lead a category or supervise."""
         categories, departments = self.list_definitions(Category), self.list_definitions(Department)
         return list_district_wide(categories.values(), departments.values(), self._on)
 
@@ -149,14 +149,18 @@ class Draft:
             versions[version.key] = version
         return list(versions.values())
 
-    def _iter_offices(self, new: list[Version]) -> Iterator[Version]:
-        """Yield the versions of the offices that follow their streets. Raises: InvalidReference."""
+    def _iter_office_changes(self, new: list[Version]) -> Iterator[Version]:
+        """Yield a version of each street office that the streets in `new` create, rename or remove.
+
+        Raises: InvalidReference if an office that still has staff would be removed.
+        """
         places = (each.definition for each in new if isinstance(each.definition, Place))
         streets = [each for each in places if each.tier is Tier.STREET]
         if not streets:
             return
-        known = self.list_definitions(Place), self.list_definitions(Department)
-        for office in follow_streets(streets, *known, self.list_district_wide()):
+        known_places = self.list_definitions(Place)
+        departments = self.list_definitions(Department)
+        for office in follow_streets(streets, known_places, departments, self.list_district_wide()):
             counts = (count(office.code, self._uow) for count in COUNT_OFFICERS.collect())
             if office.removed and (staff := sum(counts)):
                 error = ReferenceDataError(office.name_zh, "department_has_staff", count=staff)

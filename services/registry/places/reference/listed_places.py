@@ -28,7 +28,7 @@ def build_places(
     ReferenceDataError.
     """
     district = tree.require_district("the file")
-    own = _keep_own(entries, district)
+    own = _keep_own_district(entries, district)
     builder = _Builder(tree, district, own)
     for entry in progress(ImportState.CHECKING, own):
         builder.add(entry)
@@ -36,7 +36,7 @@ def build_places(
     return dict(builder.found.values())
 
 
-def _keep_own(entries: Sequence[Entry], district: Place) -> Sequence[Entry]:
+def _keep_own_district(entries: Sequence[Entry], district: Place) -> Sequence[Entry]:
     """Return this district's rows of a list that covers several. Raises: ReferenceDataError."""
     names = list(dict.fromkeys(compact(each.district) for each in entries if each.district))
     if len(names) <= 1:
@@ -85,9 +85,13 @@ class _Builder:
             self._get(Tier.GRID, community, _FIRST_GRID, row)
 
     def imply_street_numbers(self) -> None:
-        """Give a street without a number the common prefix of its villages' official codes."""
+        """Give each street without an official number the one that its villages' numbers begin with.
+
+        The villages must agree on it, and it must not be taken.
+        """
         taken = {*self._numbers.values(), *(each.number for each in self._tree.streets.values())}
         for code, numbers in self._implied.items():
+            # A street that the list has not changed so far has no row of its own, and gets row 0.
             street, row = self.found.get(code, (self._tree.streets[code], 0))
             numbers.discard(None)
             if street.number is None and len(numbers) == 1 and taken.isdisjoint(numbers):
@@ -108,18 +112,19 @@ class _Builder:
     def _get_community(self, entry: Entry, name: str, parent: Place) -> Place:
         """Return a row's community: the one in its street, one that has moved there, or a new one."""
         tree, row = self._tree, entry.row
-        others = tree.list_namesakes(name)
-        if entry.street is None and others:
-            numbered = [each for each in others if each.number and each.number == entry.community_number]
-            above = {each.parent: tree.get_parent(each) for each in numbered or others}
+        namesakes = tree.list_namesakes(name)
+        if entry.street is None and namesakes:
+            # The list names no street, so the row means the existing community, wherever that lies.
+            numbered = [each for each in namesakes if each.number and each.number == entry.community_number]
+            above = {each.parent: tree.get_parent(each) for each in numbered or namesakes}
             if len(above) > 1:
                 streets = "、".join(each.name_zh for each in above.values())
                 raise ReferenceDataError(f"row {row}", "street_needed", name=name, streets=streets)
-            parent = above.popitem()[1]
-        elif not tree.find_by_name(Tier.COMMUNITY, parent, name) and (
-            earlier := self._find_moved(entry, name, others)
-        ):
-            self.found[earlier.code] = tree.move(earlier, parent), row
+            (parent,) = above.values()
+        elif not tree.find_by_name(Tier.COMMUNITY, parent, name):
+            moved = self._find_moved(entry, name, namesakes)
+            if moved is not None:
+                self.found[moved.code] = tree.move(moved, parent), row
         return self._get(Tier.COMMUNITY, parent, name, row)
 
     def _find_moved(self, entry: Entry, name: str, others: list[Place]) -> Place | None:
@@ -137,14 +142,12 @@ class _Builder:
             if each.number is not None and each.number == entry.community_number:
                 return each
         for each in unlisted:
-            is_direct = each.parent == self._district.code
-            if (
-                is_direct
-                and len(listed) == len(unlisted) == 1
-                and not (each.number and entry.community_number)
-            ):
+            has_no_street = each.parent == self._district.code
+            is_only_match = len(listed) == len(unlisted) == 1
+            numbers_differ = bool(each.number and entry.community_number)  # equal ones have matched above
+            if has_no_street and is_only_match and not numbers_differ:
                 return each
-            if is_direct or each.parent in self._streets or not entry.street:
+            if has_no_street or each.parent in self._streets or not entry.street:
                 street = entry.street or self._district.name_zh
                 other = self._tree.get_parent(each).name_zh
                 raise ReferenceDataError(
@@ -160,6 +163,6 @@ class _Builder:
             raise ReferenceDataError(
                 f"row {row}", "two_numbers", name=place.name_zh, number=number, other=other
             )
-        latest, first = self.found.get(place.code, (place, row))
+        latest, first_row = self.found.get(place.code, (place, row))
         if latest.number != number:
-            self.found[place.code] = replace(latest, number=number), first
+            self.found[place.code] = replace(latest, number=number), first_row

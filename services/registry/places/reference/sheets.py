@@ -28,7 +28,10 @@ class Sheet(NamedTuple):
 
 
 def read_sheet(content: bytes, choice: TableChoice = NO_CHOICE, holds: ReferenceSheet | None = None) -> Sheet:
-    """Read a file as the stated kind, or as the first that fits. Raises: InvalidFile."""
+    """Read a file of reference data as the kind that `holds` states, or else as the first kind that fits.
+
+    The rows stay unread if the user is to be asked about the columns first. Raises: InvalidFile.
+    """
     if len(content) > MAX_BYTES:
         raise InvalidFile("too_large")
     holds, match = _recognise(content, choice, holds)
@@ -43,21 +46,26 @@ def _recognise(
 ) -> tuple[ReferenceSheet | None, Match]:
     """Return what a file lists, as in `Sheet.holds`, and the match of its columns. Raises: InvalidFile.
 
-    If the caller states the kind in `holds`, the file is read as that kind even if it fits badly.
+    The kinds are tried in this order: categories, units, a table with codes (for which None is returned),
+    communities with their grids, and communities alone. If the caller states the kind in `holds`, the file is
+    read as that kind even if it fits badly.
     """
     match_with = partial(match_file, content, choice=choice, remembered={}, max_rows=_MAX_ROWS)
     for kind, layout, fits in (
         (ReferenceSheet.CATEGORIES, categories.LAYOUT, categories.is_category_sheet),
         (ReferenceSheet.UNITS, units.LAYOUT, units.fits),
     ):
-        if holds in (None, kind) and (fits(match := match_with(layout)) or holds):
-            return kind, match
+        if holds in (None, kind):
+            match = match_with(layout)
+            if fits(match) or holds:
+                return kind, match
     coded = match_with(tables.LAYOUT)
     has_codes = holds is None and not coded.missing
-    # A list by name may have a column of the district's own codes, and one of street offices.
+    # These three columns do not prove a table with codes, since a list of communities may have them too.
     if has_codes and coded.names - {"code", "street", "number"}:
         return None, coded
-    if not (named := match_with(communities.LAYOUT)).missing:
+    named = match_with(communities.LAYOUT)
+    if not named.missing:
         return ReferenceSheet.COMMUNITIES, named
     gridless = match_with(communities.WITHOUT_GRIDS)
     if holds or (not gridless.missing and communities.is_list_of_communities(gridless.heading.columns)):

@@ -188,9 +188,10 @@ def parse_definitions(
 def iter_in_named_streets(
     table: Table, found: Mapping[int, Definition], tree: Tree
 ) -> Iterator[tuple[Definition, int]]:
-    """Yield each row's definition with its row; a community lies in the street that the row names.
+    """Yield each row's definition with its row number, putting a community under the street in its row.
 
-    A street that does not exist yet is yielded too. Raises: ReferenceDataError.
+    `found` has the definitions by row number. A street that does not exist yet is created, and yielded before
+    its community. Raises: ReferenceDataError.
     """
     for line in table.lines:
         row, each = line.number, found[line.number]

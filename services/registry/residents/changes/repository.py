@@ -47,7 +47,7 @@ def list_queued(connection: Connection) -> list[UUID]:
 
 
 def mark_undone(connection: Connection, person_id: UUID) -> None:
-    """Note that the move which has just been written takes back a mistaken one."""
+    """Flag a person's queued change of address as the undoing of a mistaken move, not as a real move."""
     connection.execute(_MARK_UNDONE, {"id": person_id})
 
 

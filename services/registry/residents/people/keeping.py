@@ -41,7 +41,9 @@ def keep_persons(database: Database, context: Context, query: KeepPersons) -> bo
     with database.writing(context) as uow:
         connection = uow.connection
         ids = list(query.person_ids)
-        gone = set(ids) - mark_named(connection, ids) - Callers.find(connection, ids).keys()
+        residents = mark_named(connection, ids)
+        callers = Callers.find(connection, ids).keys()
+        gone = set(ids) - residents - callers
         if gone or connection.scalar(_IS_BEING_DELETED, {"ids": ids}):
             raise Conflict("somebody named here is off the register, or about to be; ask the service centre")
     return True

@@ -28,10 +28,11 @@ class Matches(NamedTuple):
 
 
 def find_by_name_and_number(connection: Connection, places: Iterable[str], folded: str) -> Matches:
-    """Return the persons whom a folded text means by a name, a phone or identity number, or both.
+    """Return the persons who match the search text `folded` by name, phone or identity number.
 
-    If somebody matches both, only those are returned. Otherwise the holders of the number come before the
-    matches by name. Names are sought within `places`, and numbers everywhere.
+    If the text has a name and a number, and somebody matches both, only those are returned. Otherwise the
+    holders of the number come before the matches by name. Names are sought within `places`, and numbers
+    everywhere.
     """
     named = find_by_name(connection, places, NUMBER.sub("", folded))
     holders = [each for number in NUMBER.findall(folded) for each in _find_by_number(connection, number)]

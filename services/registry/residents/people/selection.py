@@ -111,10 +111,12 @@ def read_sex_from_number(sealed: bytes | None, person_id: UUID | str) -> Sex | N
 
 
 def filter_by_facts(people: Sequence[SelectedPerson], wanted: PeopleFilter) -> list[SelectedPerson]:
-    """Return the people who meet a filter's conditions on their facts."""
+    """Return the people who have the sex, hukou, tenure and needs that a filter asks for."""
     if not (wanted.sex or wanted.hukou or wanted.tenure or wanted.needs):
         return list(people)
-    fitting = {facts for facts in {each.facts for each in people} if _has_facts(facts, wanted)}
+    # Many people have the same facts, so each combination is tested once.
+    distinct = {each.facts for each in people}
+    fitting = {facts for facts in distinct if _has_facts(facts, wanted)}
     return [each for each in people if each.facts in fitting]
 
 

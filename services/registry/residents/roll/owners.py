@@ -17,9 +17,10 @@ _REASON = "受托代为投票 voting as a proxy"
 def name_entitlements(
     database: Database, context: Context, query: NameEntitlements
 ) -> dict[UUID, EntitlementOwner]:
-    """Return the flats of the caller's entitlements and the names of their givers, and log the access.
+    """Return the addresses behind the entitlements that the caller can vote with, and whose they are.
 
-    A giver's housemates and co-owners are not named. Raises: Forbidden.
+    Only a giver, who has made the caller their proxy, is named; their housemates and co-owners are not. The
+    access to each giver's data is logged. Raises: Forbidden.
     """
     principal = context.require_principal()
     if not principal.is_proven:

@@ -35,7 +35,10 @@ def guess_procedure(names: Sequence[str]) -> Procedure:
 
 
 def is_personal(names: Sequence[str]) -> bool:
-    """Return whether a category's own name or its nearest group's is about means, health or family."""
+    """Return whether a category is about somebody's income, health or family, judging by its name.
+
+    `names` are those of its groups, followed by its own. Only its own and its nearest group's count.
+    """
     return any(map(_PERSONAL.search, names[-2:]))
 
 

@@ -45,9 +45,10 @@ _USUAL = {
 class SheetContext(NamedTuple):
     """The existing data and the user's choices that are needed to interpret a sheet of categories.
 
-    `standard` has the standard categories without their groups. `departments` are the codes of the
-    departments that may lead. `leads` maps each entry that names its lead to such a code, or to the street
-    office.
+    `on` is the day on which the sheet takes effect. `known` has the district's categories, `standard` the
+    standard ones without their groups, and `choices` what the user has chosen, all by category code.
+    `departments` are the codes of the departments that may lead. `leads` maps each entry that names its lead
+    to such a code, or to the street office.
     """
 
     on: date
@@ -195,7 +196,10 @@ def _set_publishable(entry: Entry, category: Category, chosen: bool | None, *, i
 
 
 def _set_personal(category: Category, *, is_personal: bool) -> Category:
-    """Set or clear the flag `PERSONAL`. Only repairs need it: grid workers read no other procedure."""
+    """Set or clear the flag `PERSONAL`, which rules out the flags `PUBLISHABLE` and `OUTAGE`.
+
+    It keeps a case from grid workers. They read only repairs, so no other procedure gets the flag.
+    """
     flags = set(category.traits.flags) - {Flag.PERSONAL}
     if is_personal and category.traits.procedure is Procedure.REPAIR:
         flags = (flags | {Flag.PERSONAL}) - {Flag.PUBLISHABLE, Flag.OUTAGE}
@@ -203,7 +207,11 @@ def _set_personal(category: Category, *, is_personal: bool) -> Category:
 
 
 def _set_handling(entry: Entry, category: Category) -> Category:
-    """Set the flag `WRITTEN` as the category's row says, or else as its nearest group's row does."""
+    """Set the flag `WRITTEN` on a repair category if the sheet says 书面 (answered in writing), or clear it.
+
+    The category's own row decides, or else the nearest group's that states a way of handling. If none does,
+    the category is unchanged.
+    """
     stated = [each.stated.handling for each in entry.path if each.stated.handling]
     if not stated or category.traits.procedure is not Procedure.REPAIR:
         return category

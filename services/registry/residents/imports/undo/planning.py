@@ -224,7 +224,7 @@ def _plan_places(connection: Connection, plan: UndoPlan) -> None:
     occupied = _find_occupied(connection, plan, names)
     used = occupied | _plan_vacancies(connection, plan) | usage.find_used_places(connection, names)
     used |= {each.building for each in plan.entries if each.is_in_case and each.entry_id in written}
-    used |= usage.find_last_parts(
+    used |= usage.find_buildings_kept_for_canvasses(
         connection, [each.place for each in written.values() if each.place in names]
     )
     places = {row.code: row for row in select_for(connection, _PLACES, names)}

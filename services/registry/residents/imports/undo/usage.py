@@ -132,6 +132,6 @@ def find_used_places(connection: Connection, codes: Collection[str]) -> set[str]
     return {row[0] for row in select_for(connection, _PLACES, codes, register=_REGISTER)}
 
 
-def find_last_parts(connection: Connection, buildings: Collection[str]) -> set[str]:
-    """Return those of the `buildings` that must stay, so that no canvass loses all of its buildings."""
+def find_buildings_kept_for_canvasses(connection: Connection, buildings: Collection[str]) -> set[str]:
+    """Return one building of each canvass that would have none left if all these `buildings` were removed."""
     return set(connection.scalars(_LAST_PARTS, {"buildings": list(buildings)}))
