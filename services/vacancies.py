@@ -25,7 +25,12 @@ vacancies = declare_table(metadata)
 
 
 class Vacancies(msgspec.Struct, frozen=True, kw_only=True):
-    """The latest `VacanciesChanged`. Before the first, every post counts as held."""
+    """The posts that nobody holds, from the latest `VacanciesChanged`; before the first, there are none.
+
+    `grids` are the places without a grid worker, `windows` those without a clerk, and `units` the departments
+    and places in which no account handles orders. `roles` are vacant at the guidance centre. `code` is the
+    key of the table's only row.
+    """
 
     code: str = KEY
     grids: tuple[str, ...] = ()

@@ -76,7 +76,7 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_limited(self) -> bool:
-        """Whether the session keeps any secret cases from their reporter."""
+        """Whether some of a resident's own cases may be hidden, because somebody else may use the session."""
         return self.secrets is not None or self.secrets_after is not None
 
     def covers(self, community: str | None) -> bool:
@@ -84,7 +84,10 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
         return self.district or (community is not None and community == self.community)
 
     def narrow_to(self, roles: AbstractSet[str]) -> Visibility:
-        """Return what the caller sees as a reporter, as a department, or in one of these roles of staff."""
+        """Return this visibility with only the access that the given `roles` grant, if the caller holds them.
+
+        Access as a case's reporter, or as the department that handles it, is always kept.
+        """
         held = self.roles & roles
         in_community = not held.isdisjoint(SEES_COMMUNITY)
         return replace(
@@ -142,6 +145,9 @@ def is_not_hidden_from(
     visibility: Visibility, case: RestrictionColumns, *, is_call: Condition, is_handler: Condition
 ) -> Condition:
     """Return the condition that a case is not hidden from the caller.
+
+    A hidden case is open to its handlers, to the district staff who may see hidden cases, and to the hotline
+    if it took the call, but not to anybody whom it accuses. In a rescue, even an accused handler sees it.
 
     `Visibility.sees` and `Restriction.excludes` have the same rule in Python.
     """
