@@ -24,15 +24,16 @@ def fold_width(text: str) -> str:
 
 
 def fold_text(text: str) -> str:
-    """Return a text in plain width, lower case and simplified characters, without invisible marks.
+    """Normalise a text for comparison: half-width, lower case, simplified characters, no invisible marks.
 
-    The dots of minority names become one. Other punctuation, blanks and line ends stay. Characters are
-    simplified one by one, so that a part of a text folds as it does inside the whole. Fold both sides of a
-    comparison: 乾隆 becomes 干隆.
+    The various middle dots in names such as 阿依·买买提 all become `·`. Other punctuation, blanks and
+    line ends stay. Each character is simplified regardless of its neighbours, so a search word folds
+    as it does inside a longer text. The result can be wrong Chinese (乾隆 becomes 干隆), so fold both
+    sides of a comparison.
     """
     if text.isascii():
         return text.lower()
-    return normalize("NFKC", fold_width(text).lower()).translate(_build_table())
+    return normalize("NFKC", fold_width(text).lower()).translate(_build_folding_table())
 
 
 def fold_name(name: str) -> str:
@@ -41,22 +42,29 @@ def fold_name(name: str) -> str:
 
 
 def match_both_scripts(pattern: str) -> str:
-    """Widen a regular expression that has no brackets, for text that is not folded: `国` becomes `[国國]`."""
-    return pattern.translate(_build_classes())
+    """Make a regular expression match simplified and traditional characters: `国` becomes `[国國]`.
+
+    Use it to search text that has not been folded. The pattern must not contain `[...]` itself.
+    """
+    return pattern.translate(_build_regex_classes())
 
 
 @cache
-def _build_table() -> dict[int, int]:
+def _build_folding_table() -> dict[int, int]:
+    """Return the table for `str.translate` that turns each character into the first of its group."""
     return {ord(each): ord(group[0]) for group in _iter_groups() for each in group[1:]}
 
 
 @cache
-def _build_classes() -> dict[int, str]:
+def _build_regex_classes() -> dict[int, str]:
     return {ord(each): f"[{group}]" for group in _iter_groups() for each in group}
 
 
 def _iter_groups() -> Iterator[str]:
-    """Yield each group of equivalent characters. They come from a file, since OpenCC takes 7 MB to load."""
+    """Yield each group of equivalent characters, such as `国國`, with the standard form first.
+
+    The Chinese ones come from a file, since OpenCC takes 7 MB to load.
+    """
     yield from _SIGNS
     for line in Path(__file__).with_name("simplified.txt").read_text(encoding="utf-8").splitlines():
         if not line.startswith("#"):

@@ -116,8 +116,9 @@ class Principal(msgspec.Struct, frozen=True, kw_only=True, dict=True):
         return None if ids is None else tuple(map(UUID, ids.split()))
 
     def may_open(self, case_id: UUID) -> bool:
-        """Return whether this session may open one of the caller's cases, even if the case is private."""
-        return (ids := self.private_cases) is None or case_id in ids
+        """Return whether this session may open a case of the caller, assuming that the case is private."""
+        allowed = self.private_cases
+        return allowed is None or case_id in allowed
 
     @property
     def unconfirmed_since(self) -> datetime | None:

@@ -37,6 +37,7 @@ def write_workbook(sheets: Iterable[Worksheet]) -> bytes:
     file = io.BytesIO()
     with Workbook(file, {"in_memory": True}) as book:
         wrapped = {"text_wrap": True, "valign": "top"}
+        # Excel's number format for each type of value; "@" means text.
         codes = {str: "@", int: "0", float: "0.00", Percent: "0.0%"}
         formats = {kind: book.add_format(wrapped | {"num_format": code}) for kind, code in codes.items()}
         heading = book.add_format({"num_format": "@", "bold": True})
@@ -44,8 +45,10 @@ def write_workbook(sheets: Iterable[Worksheet]) -> bytes:
             page = book.add_worksheet(sheet.name)
             page.freeze_panes(sheet.heading + 1, 0)
             # Empty cells are text too, so that an identity number typed there keeps its last digits.
-            for at, column in enumerate(zip_longest(*sheet.rows[sheet.heading :])):
-                page.set_column(at, at, max(sheet.min_width, *map(_measure, column)), formats[str])
+            columns = zip_longest(*sheet.rows[sheet.heading :])
+            for at, column in enumerate(columns):
+                width = max(sheet.min_width, *map(_measure_width, column))
+                page.set_column(at, at, width, formats[str])
             for number, row in enumerate(sheet.rows):
                 style = formats[str] if number > sheet.heading else heading
                 for at, value in enumerate(row):
@@ -56,7 +59,7 @@ def write_workbook(sheets: Iterable[Worksheet]) -> bytes:
     return file.getvalue()
 
 
-def _measure(value: str | float | None) -> int:
+def _measure_width(value: str | float | None) -> int:
     """Return the width that a cell needs, in Latin letters. A Chinese character takes two."""
     text = value if isinstance(value, str) else f"{value or 0:.2f}"
     return min(len(text.encode("gb18030", "ignore")) + 2, _MAX_WIDTH)

@@ -17,16 +17,18 @@ type Span = tuple[date, date]
 
 
 def hash_grant(*parts: object) -> str:
-    """Return the hash that identifies a grant in the record."""
+    """Return the hash under which the access record knows a grant, such as a token or a role at a place."""
     return sha256("\0".join(map(str, parts)).encode()).hexdigest()[:24]
 
 
 class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
-    """The grants that a cell has observed from `since` to `until`, in real time.
+    """Which grants (accounts, passwords, roles and tokens) are valid, and which have been revoked.
 
-    `held` are the grants at `until`, in the cell's `epoch`; roles have their span. `ended` are those that
-    were held and are gone. They are never removed, because a backup of any age can bring them back.
-    `marks` has the cases that became confidential after they were reported, with the role that marked each.
+    - `since` and `until` are the first and the last observation, in real time; None before the first.
+    - `epoch` is the cell's epoch at `until`. A restore begins a new one.
+    - `held` has the hashes of the grants that were valid at `until`; for a role, with its first and last day.
+    - `ended` has those that were revoked. They never expire, as a backup of any age can bring them back.
+    - `marks` has the cases that became confidential after they were reported, with the role that marked each.
     """
 
     since: datetime | None = None
@@ -39,7 +41,10 @@ class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
     def observe(
         self, held: dict[str, Span | None], marks: Mapping[UUID, str | None], *, epoch: int, at: datetime
     ) -> AccessRecord:
-        """Return the record updated with the grants held at the time `at`. A mark of None is removed."""
+        """Return the record updated with the grants `held` at the time `at`; those that are gone have ended.
+
+        A case whose value in `marks` is None has lost its confidentiality, and is dropped.
+        """
         # Grants that are missing after a restore were not revoked; a newer backup may bring them back.
         before = self.held if epoch == self.epoch else {}
         return AccessRecord(
@@ -62,6 +67,7 @@ class AccessRecord(msgspec.Struct, frozen=True, kw_only=True):
         """Merge this record, which comes from a backup's key file, with the restoring cell's `own`."""
         ended = self.ended | own.ended
         if self.until is None or own.until is None:
+            # A record that has observed nothing contributes only its ended grants.
             return replace(own if self.until is None else self, ended=ended)
         if self.epoch != own.epoch:
             # The two histories have diverged since a restore, so the backup's list of held grants wins.

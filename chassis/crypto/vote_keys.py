@@ -16,7 +16,7 @@ class NoVoteKeysError(RuntimeError):
 
 
 class VoteKeys:
-    """A folder of keys by vote."""
+    """The keys of secret votes, stored in a folder with one file for each vote."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -48,16 +48,17 @@ class VoteKeys:
                 path.hardlink_to(new.name)
             except FileExistsError:
                 key = path.read_bytes()
-        self._sync()
+        self._flush_folder()
         return key
 
     def destroy(self, vote_id: UUID) -> None:
         """Delete a vote's key, and what an interrupted `add` has left of it."""
         for each in (*self._folder.glob(f"{vote_id}.*.new"), self.get_path(vote_id)):
             each.unlink(missing_ok=True)
-        self._sync()
+        self._flush_folder()
 
-    def _sync(self) -> None:
+    def _flush_folder(self) -> None:
+        """Write the entries of the folder and its parent to disk, so that a power cut undoes no change."""
         for folder in (self._folder, self._folder.parent):
             descriptor = os.open(folder, os.O_RDONLY | os.O_DIRECTORY)
             try:
@@ -67,7 +68,7 @@ class VoteKeys:
 
 
 def load_vote_keys() -> VoteKeys:
-    """Return the folder of this process. Raises: NoVoteKeysError."""
+    """Return the vote keys in the folder that `QIAOTOU_VOTE_KEYS` names. Raises: NoVoteKeysError."""
     folder = Settings.from_env().vote_keys
     if not os.access(folder, os.W_OK):
         raise NoVoteKeysError(f"QIAOTOU_VOTE_KEYS must name a writable folder, not {folder!r}")

@@ -15,9 +15,10 @@ def read_version(connection: Connection) -> str:
 
 
 class Changes:
-    """Counts the writes that a process has noticed. On each, it calls the `listeners` and removes them.
+    """Wakes sleeping timers when the data may have changed: after a message, or a write to the database.
 
-    `handled_at` is when the process last handled or sent a message (monotonic seconds).
+    Each change adds one to `count`, and calls and removes the `listeners`. `handled_at` is when the process
+    last handled or sent a message, in monotonic seconds.
     """
 
     def __init__(self) -> None:
@@ -32,7 +33,7 @@ class Changes:
         self._announce()
 
     def look(self, connection: Connection) -> None:
-        """Check whether anybody has written to the database server since the last call."""
+        """Announce a change if anybody has written to the database server since the last call."""
         if (version := read_version(connection)) != self._version:
             self._version = version
             self._announce()

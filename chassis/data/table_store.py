@@ -187,11 +187,12 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
 
     @classmethod
     def _bind_keys(cls, keys: Iterable[K]) -> dict[str, object]:
-        """Return the parameters of the clause `by_key`."""
+        """Return the parameters of the SQL clause `by_key`: for each key column, the list of its values."""
         # Keys may come from a caller, and PostgreSQL rejects null characters even in comparisons.
         valid_keys = [key for key in keys if not isinstance(key, str) or "\0" not in key]
-        parts = [valid_keys] if len(cls._sql.key) == 1 else map(list, zip(*valid_keys, strict=True))
-        return dict(zip(cls._sql.key, parts, strict=True))
+        has_one_column = len(cls._sql.key) == 1
+        columns = [valid_keys] if has_one_column else map(list, zip(*valid_keys, strict=True))
+        return dict(zip(cls._sql.key, columns, strict=True))
 
     @classmethod
     def index_by_key(cls, rows: Iterable[Sequence[Any]]) -> dict[K, V]:

@@ -73,17 +73,17 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         """Return the number of changes so far; None if the timer never rests."""
         return None if self._wakes_at is None else get_database(self.container).changes.count
 
-    def _rest(self, seen: int | None, began: float) -> bool:
+    def _rest(self, changes_before: int | None, began: float) -> bool:
         """If nothing is left to do, sleep until something changes or is due; return whether the timer slept.
 
-        `seen` is the result of `_count_changes` before the last run. There is no rest if the count has grown
-        since.
+        The last run started at `began`, when `_count_changes` gave `changes_before`. Work may be left if that
+        run failed, if the process has been busy lately, or if anything has changed since.
         """
-        if seen is None or self._has_failed or not self._is_idle_since(began):
+        if changes_before is None or self._has_failed or not self._is_idle_since(began):
             return False
         seconds = self._compute_rest_s()
         changes = get_database(self.container).changes
-        if seconds <= 0 or changes.count != seen or self.should_stop.ready():
+        if seconds <= 0 or changes.count != changes_before or self.should_stop.ready():
             return False
         self._woken = Event()
         changes.listeners.add(self._wake)
@@ -92,6 +92,7 @@ class _MonotonicTimer(Timer):  # type: ignore[misc]
         return True
 
     def _is_idle_since(self, moment: float) -> bool:
+        """Return whether the process handled its last message more than `IDLE_AFTER_S` before `moment`."""
         return get_database(self.container).changes.handled_at + IDLE_AFTER_S < moment
 
     def _compute_rest_s(self) -> float:

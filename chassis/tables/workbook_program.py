@@ -55,7 +55,10 @@ def main(input_fd: int, output_fd: int, max_rows: int, markup: str) -> None:
 
 
 def _read_markup(content: bytes, max_rows: int, markup: str) -> str | Sheets:
-    """Return the sheets of a file whose `markup` is `html` or `xml`, in UTF-8, or an error code."""
+    """Return the sheets of a table that was saved as HTML or XML, or an error code if it has none.
+
+    `markup` is `html` or `xml`, and `content` is in UTF-8.
+    """
     from chassis.tables.markup import parse_html_sheets, parse_xml_sheets  # noqa: PLC0415 - few files need it
 
     parse = parse_html_sheets if markup == "html" else parse_xml_sheets
@@ -80,11 +83,13 @@ def _read_workbook(content: bytes, max_rows: int) -> str | Sheets:
     for name in (each.name for each in book.sheets_metadata if each.visible == SheetVisibleEnum.Visible):
         sheet = book.get_sheet_by_name(name, load_merged_cells=not is_ods)
         if sheet.start is None:
-            continue
+            continue  # The sheet is empty.
         ranges = () if is_ods else sheet.merged_cell_ranges
         merged = [(top + 1, bottom + 1, left) for (top, left), (bottom, _) in ranges]
-        # The rows begin with the sheet's first, but their cells with the first column that is used.
-        rows = ([*[""] * sheet.start[1], *row] for row in sheet.iter_rows(preserve_errors=True))
+        # calamine leaves out the empty columns on the left, though not the empty rows at the top.
+        _, first_column = sheet.start
+        margin = [""] * first_column
+        rows = ([*margin, *row] for row in sheet.iter_rows(preserve_errors=True))
         sheets.append((name, _convert_rows(enumerate(rows, start=1), merged, formats[name], max_rows)))
     return sheets
 
