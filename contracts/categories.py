@@ -92,7 +92,10 @@ class Traits(msgspec.Struct, frozen=True, kw_only=True):
 
     @property
     def is_indispensable(self) -> bool:
-        """Whether it is for dangers, complaints or applications, and so is never replaced automatically."""
+        """Whether the district cannot do without the category, so that only an equivalent may replace it.
+
+        These are the categories of complaints, applications, dangers and missed check-ins.
+        """
         is_guarded = self.procedure in {Procedure.COMPLAINT, Procedure.APPLICATION}
         return is_guarded or self.serves(*REQUIRED_PURPOSES)
 

@@ -202,10 +202,11 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
     def is_kept_from_family(self) -> bool:
         """Whether those who share the reporter's phone must not find the case.
 
-        That is every private case but a plain application, which relatives may also make for each other.
+        That is every private case, except an ordinary application at the service window: relatives may make
+        those for each other.
         """
-        is_plain = self.procedure is Procedure.APPLICATION and self.rules.audience is CaseAudience.WINDOW
-        return self.confidential or (self.is_private and not is_plain)
+        is_at_window = self.procedure is Procedure.APPLICATION and self.rules.audience is CaseAudience.WINDOW
+        return self.confidential or (self.is_private and not is_at_window)
 
     def keeps_result_at_centre(self, urgency: str | None) -> bool:
         """Return whether only the guidance centre may read the result, as for urgent confidential work.
@@ -242,7 +243,10 @@ class Restriction(msgspec.Struct, frozen=True, kw_only=True):
         )
 
     def excludes(self, roles: AbstractSet[str], department: str | None) -> bool:
-        """Return whether somebody is kept from the case although their department handles it."""
+        """Return whether a handler is kept from the case because they may be the accused.
+
+        Nobody is kept from a rescue.
+        """
         return self.accuses(roles, department) and not self.rescue
 
     def roles_of(self, held: AbstractSet[str], department: str | None = None) -> frozenset[str]:

@@ -18,11 +18,11 @@ class Readers(StrEnum):
 
     DEPARTMENT = "department"  # only the writer's own department
     CENTRE = "centre"  # only the district's staff
-    ORDER = "order"  # the district's staff, and the departments that it concerns
+    ORDER = "order"  # the district's staff, and the departments that the text concerns
     STAFF = "staff"  # the staff who read the case; the default
-    HANDLERS = "handlers"  # they, and the case's departments
+    HANDLERS = "handlers"  # the staff who read the case, and its departments
     REPORTER = "reporter"  # the handlers and the reporter
-    PARTIES = "parties"  # they, and the other parties of a mediation
+    PARTIES = "parties"  # the handlers, the reporter, and the other parties of a mediation
     MERGED = "merged"  # the handlers, and the reporters of merged cases
     PUBLIC = "public"
 
@@ -41,6 +41,8 @@ def read_by(readers: Readers) -> Meta:
 def get_readers(message: type[Struct], field: str) -> Readers:
     """Return the readers that a field declares, or staff if it declares none."""
     hint = get_type_hints(message, include_extras=True)[field]
-    metas = (meta for each in (hint, *get_args(hint)) for meta in getattr(each, "__metadata__", ()))
+    # In `Annotated[...] | None`, the declaration is on a member of the union.
+    hints = (hint, *get_args(hint))
+    metas = (meta for each in hints for meta in getattr(each, "__metadata__", ()))
     keywords = {name: value for each in metas for name, value in (each.extra_json_schema or {}).items()}
     return Readers(keywords.get(KEYWORD, Readers.STAFF))

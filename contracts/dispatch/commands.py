@@ -247,9 +247,10 @@ class ExcusePart(OrderCommand):
 
 
 class AnswerForUnit(OrderCommand):
-    """代录答复: record the result of a lead that has neither an account nor software, and complete its order.
+    """代录答复: a dispatcher records the result on behalf of the lead department, which completes the order.
 
-    It needs the same files as the lead's own result. `contact` is when and how the reporter was told.
+    This is for a lead that has neither an account nor software. `evidence` must have the files that the
+    lead's own result would need. `contact` is when and how the reporter was told.
     """
 
     method: ClassVar[str] = "answer_for_unit"

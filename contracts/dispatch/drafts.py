@@ -15,9 +15,10 @@ from contracts.readers import Readers, read_by
 
 
 class PassDownOrder(OrderCommand):
-    """转派: give the work on a street's order to one of its communities, and sign for it if necessary.
+    """转派: pass the work on your street office's order down to one of the street's communities.
 
-    The street keeps the order and its limit. Without a community, it takes the work back.
+    An order that is not signed for yet is signed for in the same step. The street office stays responsible,
+    and its time limit does not change. Leave out `community` to take the work back.
     """
 
     method: ClassVar[str] = "pass_down_order"
@@ -26,7 +27,10 @@ class PassDownOrder(OrderCommand):
 
 
 class PassingRefusal(StrEnum):
-    """Why an order cannot be passed down."""
+    """Why an order cannot be passed down.
+
+    The case is `private`, it is a `danger`, or the chosen community is already a `co_handler` of the order.
+    """
 
     PRIVATE = "private"
     DANGER = "danger"
@@ -34,10 +38,10 @@ class PassingRefusal(StrEnum):
 
 
 class PassingTerms(msgspec.Struct, frozen=True, kw_only=True):
-    """The communities to which a street can pass an order, and when their answer would be due.
+    """The communities to which a street office can pass an order, and when their answer would be due.
 
-    The gateway adds the `communities` that lie in the `streets`. `vacant` places have no account that handles
-    orders. `refusal` says why the order cannot be passed down, if it cannot.
+    `communities` are those that lie in the office's `streets`. `vacant` lists those of them in which no
+    account handles orders. `refusal` says why the order cannot be passed down; it is null if it can.
     """
 
     streets: tuple[str, ...]
@@ -55,7 +59,10 @@ class GetPassingTerms(DispatchQuery[PassingTerms]):
 
 
 class ApproveDraft(OrderCommand):
-    """审核通过: approve the draft `result_id`, which completes your unit's part. `text` rewords it."""
+    """审核通过: approve the draft answer `result_id`, which completes your unit's part of the order.
+
+    Give `text` to replace the draft's wording.
+    """
 
     method: ClassVar[str] = "approve_draft"
     result_id: UUID

@@ -267,14 +267,21 @@ class WorkOrderAssigned(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderPassedDown(WorkOrderEvent, frozen=True, kw_only=True):
-    """转派: the street has given the work to `passed_to`, or taken it back. `taken_from` had it before."""
+    """转派: a street office has passed its order down to the community `passed_to`, or has taken it back.
+
+    `passed_to` is absent if it was taken back. `taken_from` is the community that had the work before, if
+    any.
+    """
 
     type: ClassVar[str] = "dispatch.work_order.passed_down.v1"
     taken_from: str | None = None
 
 
 class WorkOrderDrafted(WorkOrderEvent, frozen=True, kw_only=True):
-    """提交审核: a draft of the unit `party` waits for review by the `approvers`, or else by any staff."""
+    """提交审核: a draft answer waits for review in the unit whose code is `party`.
+
+    `approvers` are the accounts that may review it. If there are none, any of the unit's staff may.
+    """
 
     type: ClassVar[str] = "dispatch.work_order.drafted.v1"
     party: str
@@ -282,7 +289,10 @@ class WorkOrderDrafted(WorkOrderEvent, frozen=True, kw_only=True):
 
 
 class WorkOrderDraftSentBack(WorkOrderEvent, frozen=True, kw_only=True):
-    """退回重办: a draft was sent back to the colleague `to`, or else to the community `passed_to`."""
+    """退回重办: a reviewer has sent a draft answer back to its author.
+
+    `to` is the author's account. It is null if the draft goes back to the whole community `passed_to`.
+    """
 
     type: ClassVar[str] = "dispatch.work_order.draft_sent_back.v1"
     to: UUID | None = None

@@ -191,9 +191,11 @@ class PassingView(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class DraftView(msgspec.Struct, frozen=True, kw_only=True):
-    """A draft answer. It waits for review, or was sent back if it has a `reason`.
+    """A draft answer to an order, which needs approval before it counts.
 
-    `by` is its author. `community` is set if a community wrote it for a street.
+    `reason` is null while it waits for review, and otherwise says why it was sent back. The account `by`
+    wrote it at the time `at`. `community` is set if a community wrote it for a street office. The `contact_`
+    fields say how and when the reporter was told.
     """
 
     result_id: UUID

@@ -17,7 +17,7 @@ _Month = Annotated[date, described("The first day of the month.")]
 
 
 class GetBulletin(IntakeQuery[Bulletin]):
-    """The facts of a period of at most a year; for a frozen month, as they were stored."""
+    """The facts of the bulletin 通报 for a period of at most a year; for a frozen month, the stored ones."""
 
     method: ClassVar[str] = "bulletin"
     since: _Since
@@ -27,7 +27,7 @@ class GetBulletin(IntakeQuery[Bulletin]):
 
 
 class GetOwnResults(IntakeQuery[OwnResults]):
-    """The row of the caller's department, street office or community in a period's table of units."""
+    """The results of the caller's department, street office or community in the bulletin of a period."""
 
     method: ClassVar[str] = "own_results"
     since: _Since
@@ -36,7 +36,7 @@ class GetOwnResults(IntakeQuery[OwnResults]):
 
 
 class GetAssessment(IntakeQuery[Assessment]):
-    """The district's weights and its frozen months."""
+    """The weights by which units are scored, and the months whose bulletins are frozen."""
 
     method: ClassVar[str] = "assessment"
 
@@ -46,7 +46,10 @@ class EnteredWeights(Weights, frozen=True, forbid_unknown_fields=True):
 
 
 class SetWeights(IntakeCommand[AssessmentReceipt]):
-    """Set the weights of all periods that are not frozen. With null, units get no scores or ranks."""
+    """Set the points that each rate adds to a unit's score, in all periods that are not frozen.
+
+    If `weights` is null, units get no scores or ranks.
+    """
 
     method: ClassVar[str] = "set_weights"
     command_id: UUID
@@ -65,7 +68,10 @@ class FreezeMonth(IntakeCommand[AssessmentReceipt]):
 
 
 class UnfreezeMonth(IntakeCommand[AssessmentReceipt]):
-    """解除锁定: let a month's bulletin follow its cases again. `as_before` freezes it as it was."""
+    """解除锁定: unfreeze a month, so that its bulletin is computed from the current state of its cases.
+
+    To undo this, freeze the month with `as_before`.
+    """
 
     method: ClassVar[str] = "unfreeze_month"
     command_id: UUID

@@ -90,6 +90,9 @@ class FindExpiredFiles(IntakeQuery[tuple[UUID, ...]], WritingQuery[tuple[UUID, .
 
 
 class ListLaterMarks(IntakeQuery[dict[UUID, str | None]]):
-    """The cases whose confidentiality has changed lately, each with the role that marked it, or null."""
+    """The cases that were recently made confidential, or ceased to be so.
+
+    Each id maps to the role that made the case confidential, or to null if its confidentiality was lifted.
+    """
 
     method: ClassVar[str] = "later_marks"

@@ -714,7 +714,10 @@ ALL = (
 
 
 class AlarmJoined(msgspec.Struct, frozen=True, kw_only=True):
-    """A missed check-in was added to the open case `case_id`; the id `unused_id` was not needed."""
+    """A watched person missed another check-in, and this was added to their open case `case_id`.
+
+    `commitment_id` identifies the watch. `unused_id` is the id that a new case would have had.
+    """
 
     type: ClassVar[str] = "intake.alarm.joined.v1"
     commitment_id: UUID

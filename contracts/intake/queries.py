@@ -129,7 +129,10 @@ class ListOwnReports(IntakeQuery[OwnReports]):
 
 
 class ListWithheldCases(IntakeQuery[tuple[UUID, ...]]):
-    """The ids of the caller's cases that this session does not open. They never leave the gateway."""
+    """The ids of the caller's private cases that this session may not open, as on a shared phone.
+
+    The gateway uses them to filter its answers, and never sends them to a client.
+    """
 
     method: ClassVar[str] = "withheld_cases"
 

@@ -22,7 +22,11 @@ _Sort = Annotated[str, one_of("reported", "due", "department", "place", "categor
 
 
 class TableFilters(msgspec.Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
-    """The filters and the order of a view of the table. Without `sort`, the newest case comes first."""
+    """The filters and the order of the table of cases. Without `sort`, the newest case comes first.
+
+    To list the cases behind a figure, name it in `figure`. `scope` and `group` then choose its row: `scope`
+    is what the figure is grouped by, such as `community`, and `group` is the code of that community.
+    """
 
     q: Search | None = None
     state: Code | None = None

@@ -82,34 +82,38 @@ class RescheduledTicket(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowWords(msgspec.Struct, frozen=True, kw_only=True):
-    """The ticket number and text of a row.
+    """The ticket number and text of a row of the city's file, by which intake looks for its case.
 
-    `base` is the number without its suffix, if it has one. `names_return` is true if the suffix says that the
-    city has returned the ticket.
+    A ticket that the city sends back may have a suffix on its number, as in `123-重办`. `base` is the number
+    without the suffix, or None if it has none. `names_return` is true if the suffix is a word for sending
+    back, and `is_marked` if another cell says that the ticket was sent back.
     """
 
     number: str
     text: str
     base: str | None = None
     names_return: bool = False
-    is_marked: bool = False  # as a return, by another cell
+    is_marked: bool = False
 
 
 class RowMatch(msgspec.Struct, frozen=True, kw_only=True):
-    """The existing case that a row matches, if any.
+    """The existing case that a row matches; `case_id` is None if there is none.
 
-    `has_suffix` is true if the row is a returned ticket, and was matched by its number without the suffix.
+    - `has_suffix`: the city has sent the ticket back, and it was found by its number without the suffix.
+    - `other_text`: the case's excerpt if the row is another matter under the same number, and else None.
+    - `is_unchanged`: the row has the same text as the case's ticket.
+    - `has_ended`: the case already has an outcome.
     """
 
     case_id: UUID | None = None
     has_suffix: bool = False
-    other_text: str | None = None  # the case's excerpt, if the row is another matter
+    other_text: str | None = None
     is_unchanged: bool = False
     has_ended: bool = False
 
 
 class MatchRows(IntakeQuery[list[RowMatch]]):
-    """The match of each row, in their order."""
+    """The existing case of each row of the city's file, in the order of the rows."""
 
     method: ClassVar[str] = "match_ticket_rows"
     rows: tuple[RowWords, ...]
@@ -118,9 +122,11 @@ class MatchRows(IntakeQuery[list[RowMatch]]):
 class RowOutline(msgspec.Struct, frozen=True, kw_only=True):
     """The facts about a row that are needed to compare it with the other rows of its file.
 
-    `quoted` are numbers in its text that may be those of other tickets. `with_danger` is the row's match once
-    its dangers are added to its text. The digests of those dangers are `own_digests` if the row is accepted
-    for its ticket number, and `stray_digests` if it is not.
+    - `is_return`: the row says that the city has sent the ticket back.
+    - `quoted`: the numbers in the row that may be those of other tickets.
+    - `with_danger`: the match after dangers from other cells were added to the text; None without a danger.
+    - `own_digests`, `stray_digests`: hashes of the passages that describe a danger, which show whether it was
+      raised before. The first apply if the row is accepted as its number's ticket, the second if not.
     """
 
     row: int
@@ -137,9 +143,12 @@ class RowOutline(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PlannedRow(msgspec.Struct, frozen=True, kw_only=True):
-    """A row to send as a ticket or as a danger.
+    """A row that the gateway has to send to intake, as a new ticket or because it describes a danger.
 
-    `owner` is the row that was accepted for this ticket number, if any.
+    - `owner`: the row that is accepted as the ticket with this `number`, usually this one; None if none is.
+    - `is_new`: the row has no case yet.
+    - `displaces`: the renumbering of a case that wrongly holds this ticket number, if there is one.
+    - `quotes`: the numbers of the other tickets that the row refers to.
     """
 
     row: int
@@ -183,7 +192,13 @@ class ReturnRow(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RowContent(msgspec.Struct, frozen=True, kw_only=True):
-    """What a row says. If dangers in other cells were added to its `text`, `plain_text` is without them."""
+    """What a row of the city's file says, for comparing it with its ticket's case.
+
+    - `plain_text`: `text` without the dangers that were added from other cells; None if the row has no
+      danger.
+    - `sent_back`: the row's notice that the city has sent the ticket back, if it has one.
+    - `is_new`: the case under this number belongs to another ticket, so the row is not compared with it.
+    """
 
     row: int
     number: str
@@ -199,7 +214,12 @@ class RowContent(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TicketChange(msgspec.Struct, kw_only=True):
-    """The commands that apply a row to its ticket, and the matching entries of the import's report."""
+    """What a row changes in its ticket. A field is None if there is no such change.
+
+    The first four fields after `row` are the commands to send. The others go into the import's report:
+    `unclear_return` is a return that may not come from the city, and so is not applied. `is_postponed` says
+    that the case has ended, but the row has a later deadline than the ticket ever had.
+    """
 
     row: int
     updating: commands.UpdateTicket | None = None

@@ -28,7 +28,11 @@ _GREETING = re.compile(f"(?:(?:{'|'.join(_COURTESIES)})[{_STOPS}]*){{0,6}}")
 
 
 def add_title(title: str, body: str) -> str:
-    """Return the text of a report with a title. The title is cut if the whole would be too long."""
+    """Return the text of a report with its title on a labelled first line.
+
+    The title is cut if the whole would be too long. If either is empty, or both are the same, there is no
+    such line.
+    """
     room = max(0, MAX_TEXT_LENGTH - len(f"{TITLE_LABEL}\n{body}"))
     line = " ".join(title.split())[:room]
     if line and body and line != body:
@@ -44,5 +48,5 @@ def split_title(text: str) -> tuple[str, str]:
 
 def build_headline(text: str) -> str:
     """Return what lists show of a report: its title, or else the start of its words after the greeting."""
-    words = (_GREETING.sub("", each, count=1) for each in split_title(text))
-    return next(filter(None, words), text)[:EXCERPT_CHARACTERS]
+    title, body = (_GREETING.sub("", each, count=1) for each in split_title(text))
+    return (title or body or text)[:EXCERPT_CHARACTERS]

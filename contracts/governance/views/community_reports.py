@@ -113,7 +113,10 @@ class CivicSummary(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def format_money(funds: Sequence[FundStatement]) -> dict[str, str]:
-    """Return the amounts of money that a report prints, formatted in yuan."""
+    """Return the totals that a community's report prints, in yuan: 123450 fen become `1,234.50`.
+
+    Payments are given for each fund. Transfers are left out if they add up to zero.
+    """
     transferred = sum(each.transferred_fen for each in funds)
     amounts_fen = {
         "opening": sum(each.opening_fen for each in funds),

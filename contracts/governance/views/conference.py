@@ -87,7 +87,11 @@ class Assignment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class AgendaTask(msgspec.Struct, frozen=True, kw_only=True):
-    """A disputed task on an agenda. The last ruling of its `dispute` is the meeting's resolution."""
+    """A task that a department gave to a community, and whose dispute is on a meeting's agenda.
+
+    The last ruling of its `dispute` is the meeting's resolution. `assignment` says who must carry that out,
+    and by when; it is null until there is a resolution with a due day.
+    """
 
     task_id: UUID
     department: str

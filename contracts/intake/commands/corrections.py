@@ -29,10 +29,10 @@ class CorrectCategory(CaseCommand):
 
 
 class ChangeHandling(CaseCommand):
-    """更改办理方式: change a case from work on site to a written answer, or back.
+    """更改办理方式: have a case answered in writing if `written` is true, and otherwise handled on site.
 
-    A written answer needs no photo and no check. If the department has answered, the case goes on to its
-    return visit, or back to its check.
+    A written answer needs no photo and no check on site. So a case that the department has already answered
+    skips to its return visit if it becomes written, and goes back to its check if it stops being so.
     """
 
     method: ClassVar[str] = "change_handling"

@@ -97,9 +97,10 @@ class SourceCount(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class LabelCount(msgspec.Struct, frozen=True, kw_only=True):
-    """The city's valid tickets with one source or kind; `label` is empty if the city gave none.
+    """The number of valid tickets to which the city gave one source, such as 市长信箱, or one kind.
 
-    Filters: `figure=reported`, and `source` or `ticket_kind`.
+    `label` is that source or kind, and is empty if the city gave none. To list the cases, filter the table of
+    cases by `figure=reported`, and by `source` or `ticket_kind`.
     """
 
     label: str
@@ -110,9 +111,11 @@ class GroupVolume(msgspec.Struct, frozen=True, kw_only=True):
     """The valid cases of a category or a community, in this period and in the one before.
 
     `households` counts distinct homes, including those of merged reports, so it cannot be summed over groups.
-    One last group holds the unclassified cases, or the confidential ones, which count for no place.
+    The group with the code `-` holds the rest: among categories the unclassified cases, and among communities
+    the confidential ones, which count for no place.
 
-    Filters: `figure=reported`, `scope=category` or `community`, and `group`.
+    To list the cases, filter the table of cases by `figure=reported`, `scope=category` or `scope=community`,
+    and `group` = `code`.
     """
 
     code: str
@@ -131,10 +134,11 @@ class CaseNumber(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BulletinPlace(msgspec.Struct, frozen=True, kw_only=True):
-    """A hot place, counted as by `GET /hot-places`; `GET /hot-places/cases` opens it by its `code`.
+    """An estate or village with many `cases`, of which some are still `open`, as in `GET /hot-places`.
 
     `area` 属地 is the name of an estate's community or of a village's street, and may be empty. `category` is
-    the name of its commonest category, which has `category_cases`; the `example` is one of them.
+    the name of its commonest category, `category_cases` the number of cases in that, and `example` one of
+    them. To list the cases, pass `code` to `GET /hot-places/cases`.
     """
 
     code: str
@@ -148,10 +152,11 @@ class BulletinPlace(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class BulletinProblem(msgspec.Struct, frozen=True, kw_only=True):
-    """A recurring problem with `new` reports in the period, and `cases` from `first_on` to the period's end.
+    """A recurring problem that was reported in the period. `GET /recurring-problems/{problem_id}` has more.
 
-    `place` is the name of its estate or community, `category` and `lead` those of its commonest ones; each
-    may be empty. `open` and `reworked` are among `cases`. `GET /recurring-problems/{problem_id}` opens it.
+    `cases` counts its cases from `first_on` to the end of the period. Of these, `new` were reported in the
+    period, `open` are still open, and `reworked` had to be done again. `place` names its estate or community,
+    `category` its commonest category, and `lead` its commonest lead; each may be empty.
     """
 
     problem_id: UUID
@@ -179,9 +184,9 @@ class AssessedUnit(msgspec.Struct, frozen=True, kw_only=True):
     """How a department, a street office or a community did with the cases that it leads.
 
     `score` has two decimals, such as `97.80`. `score` and `rank` are null if the district has no weights, if
-    the unit is a village, or if it has too `few` cases.
+    the unit is a village, or if `few` is true: it has too few cases for a score.
 
-    Filters: `scope=unit`, `group` = `code`, and those of `Results`.
+    To list the cases, filter the table of cases by `scope=unit`, `group` = `code`, and as `Results` says.
     """
 
     code: str
@@ -201,11 +206,14 @@ class UnitTable(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Units(msgspec.Struct, frozen=True, kw_only=True):
-    """The table of units. The three groups and the `rest` (`scope=unit`, `group=-`) add up to `total`.
+    """The results of all units, in three groups. The groups and `rest` add up to `total`.
 
-    `rest` counts the cases that have no lead, or whose lead must not be named. `total` equals the district's
-    results, except in `on_time`. If a case moves to another unit after its limit was missed, it counts for
-    both units, so the denominator is higher than the district's by `timed_again`.
+    `rest` counts the cases that have no lead, or whose lead must not be named. To list them, filter the table
+    of cases by `scope=unit` and `group=-`.
+
+    `total` equals the district's results, except in `on_time`. If a case moves to another unit after its
+    limit was missed, it counts for both units, so the denominator is higher than the district's by
+    `timed_again`.
     """
 
     bureaus: UnitTable
@@ -217,10 +225,11 @@ class Units(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OverdueUnit(msgspec.Struct, frozen=True, kw_only=True):
-    """The limits that a unit missed: `late` = `finished` + `open`, by the state of their cases.
+    """How many time limits a unit missed (`late`), split by whether the case is `finished` or still `open`.
 
-    `cases` are up to ten of the open ones that it still leads, the longest overdue first.
-    Filters: `figure=on_time`, `counts=false`, `scope=unit`, `group` = `code`; and `open=true`.
+    `cases` are up to ten of the open cases that it still leads, the longest overdue first. To list all,
+    filter the table of cases by `figure=on_time`, `counts=false`, `scope=unit` and `group` = `code`. Add
+    `open=true` for only the open ones.
     """
 
     code: str
@@ -241,7 +250,7 @@ class Overdue(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class FreezeStep(msgspec.Struct, frozen=True, kw_only=True):
-    """Somebody froze a month, or undid that. The gateway adds `by_name`."""
+    """A month was frozen, or unfrozen if `frozen` is false, by the account `by`, whose name is `by_name`."""
 
     frozen: bool
     at: datetime
@@ -250,7 +259,7 @@ class FreezeStep(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ChangedResults(msgspec.Struct, frozen=True, kw_only=True):
-    """How the district (`*`) or a unit stood when the month was frozen, and how it stands now."""
+    """A unit's results as they were frozen (`was`) and as they are `now`. The code `*` is the district."""
 
     code: str
     name: str
@@ -261,13 +270,16 @@ class ChangedResults(msgspec.Struct, frozen=True, kw_only=True):
 class Bulletin(msgspec.Struct, frozen=True, kw_only=True):
     """The facts about the cases reported from `since` up to, not including, `until`, as known at `at`.
 
-    `district` and `centre` are names. `sources` add up to the valid cases, and so do `categories` and
-    `communities`; `ticket_sources` and `ticket_kinds` add up to the city's. All have the most cases first,
-    and the rest last. `estates`, `villages` and `problems` are the first five; `problem_count` counts all
-    problems with a report in the period. `ways` is empty in a district that never had streets.
-
-    Once a month is frozen, it has `frozen_at`, and only `freezes` (the record, oldest first) and `changes`
-    still change.
+    - `district` and `centre` are the names of the district and its guidance centre.
+    - `before` is the previous period, and `last_year` the same period a year earlier.
+    - `sources`, `categories` and `communities` each add up to the valid cases, and `ticket_sources` and
+      `ticket_kinds` to the city's tickets. Each list has the most cases first, and the remainder last.
+    - `estates`, `villages` and `problems` are the top five. `problem_count` counts all recurring problems
+      with a report in the period.
+    - A unit gets a score only if each weighted rate is based on at least `minimum_volume` cases.
+    - `ways` compares handling through streets with direct handling. It is empty if there never were streets.
+    - `frozen_at` is set for a frozen month. Only two fields then still change: `freezes`, the history of
+      freezing and unfreezing, oldest first, and `changes`, the results that would be different today.
     """
 
     since: date
@@ -299,9 +311,10 @@ class Bulletin(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class OwnResults(msgspec.Struct, frozen=True, kw_only=True):
-    """A unit's own row of a bulletin.
+    """The results of one unit in the bulletin of a period.
 
-    `row` is null if the unit led no case. `ranked` is the number of units in its group that have a rank.
+    `row` is null if the unit led no case. `ranked` is the number of units in its group that have a rank. The
+    other fields are as in `Bulletin`.
     """
 
     since: date
@@ -315,7 +328,11 @@ class OwnResults(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Assessment(msgspec.Struct, frozen=True, kw_only=True):
-    """The district's weights, the `offered` ones, and the first days of its frozen months, latest first."""
+    """How the district scores its units, and which months are frozen.
+
+    `weights` is null if units get no scores. `offered` are the weights that are suggested as a start.
+    `frozen_months` has the first day of each frozen month, latest first.
+    """
 
     weights: Weights | None
     offered: Weights

@@ -106,7 +106,11 @@ class ProblemReceipt(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class HotPlace(msgspec.Struct, frozen=True, kw_only=True):
-    """An estate with its `name`, or the community or village with this `code`; `street` is a code too."""
+    """An estate, a community or a village, with the number of its `cases` and of those still `open`.
+
+    `name` is given only for an estate; any other place is known by its `code`. `street` is the code of the
+    street that it lies in, if any.
+    """
 
     code: str
     name: str | None

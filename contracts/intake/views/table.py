@@ -42,7 +42,10 @@ class TablePage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TicketLabels(msgspec.Struct, frozen=True, kw_only=True):
-    """The commonest sources and kinds of the city's tickets, in its own words, and whether there are any."""
+    """The commonest values for the filters `source` and `ticket_kind`, as the city writes them.
+
+    `has_tickets` says whether there are any tickets from the city, with or without such values.
+    """
 
     sources: tuple[str, ...]
     kinds: tuple[str, ...]

@@ -41,10 +41,11 @@ class EndPost(RegistryCommand[CommitteeReceipt]):
 
 
 class DecideEndOfPost(RegistryCommand[CommitteeReceipt]):
-    """确认离任: confirm the recorded end of a post, which ends its permissions, or else reject it.
+    """确认离任: confirm or reject the record that a committee member has left their post.
 
-    The district and supervisors may send this command, and the member may confirm. Whoever recorded the end
-    cannot confirm it. A second failed appraisal cannot be rejected, only corrected.
+    Confirming ends the member's permissions. The district and the supervisors may confirm or reject, and the
+    member may only confirm. Whoever made the record cannot confirm it. If the post ends because of a second
+    failed appraisal, that cannot be rejected: correct the appraisal instead.
     """
 
     method: ClassVar[str] = "decide_end_of_post"

@@ -64,10 +64,11 @@ class FindEntitlementsAt(RegistryQuery[tuple[tuple[UUID, ...], ...]]):
 
 
 class NameEntitlements(RegistryWritingQuery[dict[UUID, EntitlementOwner]]):
-    """The owners of the entitlements that the caller can use. Access is logged once per giver and day.
+    """Whose voting entitlements the caller can use: the flats of each, and who made the caller their proxy.
 
-    `givers` maps each entitlement to those who gave the caller a mandate for it; for the caller's own, it is
-    empty. Only governance knows the givers, so no route may take them from a request.
+    `givers` maps each entitlement to the persons who gave the caller a mandate for it; for the caller's own,
+    it is empty. Only governance knows the givers, so no route may take them from a request. Reading a name is
+    logged once per giver and day.
     """
 
     method: ClassVar[str] = "name_entitlements"

@@ -147,7 +147,10 @@ class CheckCasePersons(RegistryQuery[bool]):
 
 
 class KeepPersons(RegistryWritingQuery[bool]):
-    """Keep these persons on the register, because another service is about to name them."""
+    """Protect these persons from removal from the register, since another service is about to refer to them.
+
+    The answer is always true. It is refused with `conflict` if one of them is gone or being deleted.
+    """
 
     method: ClassVar[str] = "keep_persons"
     person_ids: tuple[UUID, ...]

@@ -64,10 +64,10 @@ class RecordErasure(RegistryWritingQuery[None]):
 
 
 class RecordAccess(RegistryWritingQuery[None]):
-    """Record outside the databases who has access, so that a restore revives none that has ended.
+    """Record outside the databases who has access, so that restoring a backup brings back no revoked access.
 
-    `tokens` are the hashes of the tokens and keys that were valid `at` that time. `marks` answers
-    `ListLaterMarks`.
+    `tokens` are the hashes of the tokens and keys that were valid at the time `at`. `marks` is intake's
+    answer to `ListLaterMarks`: the cases whose confidentiality has changed recently.
     """
 
     method: ClassVar[str] = "record_access"

@@ -57,7 +57,7 @@ class FindGrid(RegistryQuery[GridFound]):
 
 
 class LocateHomes(RegistryQuery[dict[UUID, ChosenPlace]]):
-    """The present homes of those of these persons who live in the district. Only the system may ask."""
+    """The current home of each person who lives in the district, by person id. Only the system may ask."""
 
     method: ClassVar[str] = "locate_homes"
     person_ids: tuple[UUID, ...]

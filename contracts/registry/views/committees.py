@@ -57,7 +57,10 @@ class InvitationRecord(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class PostEndingView(msgspec.Struct, frozen=True, kw_only=True):
-    """The recorded end of a post, which waits for a second person, and what the caller may do about it."""
+    """A record that a committee member has left their post, which a second person must confirm by `due_on`.
+
+    `may_confirm` and `may_reject` say what the caller may do.
+    """
 
     reason: str
     due_on: date
