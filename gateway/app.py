@@ -254,6 +254,7 @@ def _fetch_place_names(rpc: Rpc) -> PlaceNames | None:
 
 
 def _create_provider(settings: ProviderSettings, *, threads: int) -> IdentityProvider:
+    """Create the client for single sign-on. At most a quarter of the `threads` may wait for its provider."""
     from gateway.identity.provider import IdentityProvider  # noqa: PLC0415 - few districts need its libraries
 
     return IdentityProvider(settings, slots=max(1, threads // 4))

@@ -43,6 +43,8 @@ _HOME = re.compile(r"(?:住|家在|[我们人][是系]|来自|户[籍口]|老家
 _MATTER = re.compile(r"(?:位于|地处|反[映应]|投诉|举报|地点|发现|路过|途经|事发|(?<![住家现籍口])在)\w{0,8}$")
 _COMPARISON = re.compile("(?:隔壁|[邻临]近|相邻|邻村|毗邻|比如|例如|不如|像)的?$")
 _JOINING = frozenset({"", *"和与及至到"})
+# What stands between a town and a village in it.
+_LEADING_INTO = frozenset({"", "办", "办事处", "的"})
 
 # What follows a name.
 _ROAD = re.compile(
@@ -94,6 +96,8 @@ class _Form(Enum):
 
 
 class _Spelling(NamedTuple):
+    """One way to write the name of a `place`. `stem` is the name without its ending: 槐坪 for 槐坪村."""
+
     place: PlaceView
     stem: str
     form: _Form
@@ -130,6 +134,7 @@ class AreaNames:
                 for each, spelling in dict(_list_spellings(name, place)).items():
                     self._spellings[each].append(spelling)
         self._by_sound = defaultdict[str, list[str]](list)
+        # `_correct_typos` looks up full names by their pinyin.
         for each, (first, *_) in self._spellings.items():
             if first.form is _Form.FULL and len(first.stem) >= _USUAL_LENGTH:
                 self._by_sound[to_pinyin(each)].append(each)
@@ -154,14 +159,17 @@ class AreaNames:
         codes = _prefer_towns([each for each in spellings if each.form is not _Form.FORMER_TOWN])
         return [Mention(codes, cell)] if codes else list(self.read(cell))
 
-    def _correct(self, clause: str) -> str:
-        """Correct names with one wrong character of the right sound: 怀坪村 for 槐坪村."""
+    def _correct_typos(self, clause: str) -> str:
+        """Correct names with one wrong character of the right sound: 怀坪村 for 槐坪村.
+
+        A name is corrected only where an address is expected, and only if exactly one known name fits.
+        """
         letters = list(clause)
         for ending in _ENDING.finditer(clause):
             starts = range(max(0, ending.start() - _MAX_MISTYPED_LENGTH), ending.start() - 1)
             names = {start: clause[start : ending.end()] for start in starts}
             if not self._spellings.keys().isdisjoint(names.values()):
-                continue
+                continue  # A known name already ends here.
             for start, name in names.items():
                 alike = [each for each in self._by_sound.get(to_pinyin(name), ()) if _differ_once(each, name)]
                 if len(alike) == 1 and _ADDRESS.search(clause[max(0, start - _WINDOW) : start]):
@@ -170,16 +178,22 @@ class AreaNames:
         return "".join(letters)
 
     def _read_clause(self, typed: str, *, names_district: bool, follows_home: bool) -> list[Mention]:
-        clause = self._correct(typed)
+        """Return the places that one clause names. A town and the village right after it become one mention.
+
+        `names_district` says that some clause names our district. `follows_home` says that the previous
+        clause gave the writer's home; a place that opens this clause is then where the matter is.
+        """
+        clause = self._correct_typos(typed)
         found = list[Mention]()
         last_end = 0
-        ends = dict(self._gazetteer.find_spans(clause))
-        for start, end in ends.items():
+        end_by_start = dict(self._gazetteer.find_spans(clause))
+        for start, end in end_by_start.items():
             before, after = clause[max(0, start - _WINDOW) : start], clause[end : end + _WINDOW]
+            # The text between the previous name and this one; None if there is no such name nearby.
             gap = clause[last_end:start] if found and start - last_end < _WINDOW else None
             spellings = self._spellings[clause[start:end]]
-            above = found[-1].codes if gap in {"", "办", "办事处", "的"} else frozenset()
-            following = self._spellings[clause[end : ends[end]]] if end in ends else ()
+            above = found[-1].codes if gap in _LEADING_INTO else frozenset()
+            following = self._spellings[clause[end : end_by_start[end]]] if end in end_by_start else ()
             context = _Context(before, after, above, {each.place.parent for each in following})
             inside = [each for each in spellings if each.place.parent in above]
             meant = [
@@ -212,15 +226,22 @@ class AreaNames:
         return not _ROAD_AFTER_ENDING.match(context.after) and self._is_full_name_meant(spelling, context)
 
     def _is_full_name_meant(self, spelling: _Spelling, context: _Context) -> bool:
-        (place, stem, form), before = spelling, context.before
+        """Return whether a name with its ending, such as 槐坪村, stands for its place here.
+
+        It does after its town or the district. Elsewhere, a name that could be ordinary words needs more
+        evidence from the text before it.
+        """
+        place, stem, form = spelling
+        before = context.before
         if place.parent in context.above or self._follows_district(before):
             return True
         if stem in _VERBS:
             return bool(_ADDRESS.search(before))
         if len(stem) < _USUAL_LENGTH or form is _Form.FORMER_TOWN:
             return bool(_START.search(before))
-        is_longer = _PART_OF_OTHER_NAME.search(before) and _START.search(before[:-1])
-        return not is_longer and not (_WIDESPREAD.fullmatch(stem) and _PRAISE.search(before))
+        is_in_longer_name = _PART_OF_OTHER_NAME.search(before) and _START.search(before[:-1])  # 上槐坪村
+        is_slogan = _WIDESPREAD.fullmatch(stem) and _PRAISE.search(before)  # 创建文明社区
+        return not (is_in_longer_name or is_slogan)
 
     def _is_bare_name_meant(self, spelling: _Spelling, context: _Context) -> bool:
         """Return whether a name without its ending is an address, and not that of a school or a firm."""
@@ -228,7 +249,9 @@ class AreaNames:
         before, after, above, _ = context
         is_town = place.tier == Tier.STREET
         is_distinctive = not _WIDESPREAD.fullmatch(stem)
-        if (_OFFICE if is_town else _GROUP).match(after) and (is_distinctive or _ADDRESS.search(before)):
+        # What follows shows a town (青石派出所) or a village (槐坪三组).
+        has_telling_suffix = (_OFFICE if is_town else _GROUP).match(after)
+        if has_telling_suffix and (is_distinctive or _ADDRESS.search(before)):
             return is_town or bool(_START.search(before)) or self._follows_district(before)
         if is_distinctive and place.parent in above:
             return True
@@ -237,6 +260,7 @@ class AreaNames:
         if is_town:
             is_address = before.endswith(("县", "区", "住", "住在", "家在", "位于", "来自"))
             return is_address or self._follows_district(before) or bool(_SOME_VILLAGE.match(after))
+        # Without any such sign, a village's name of two characters is too likely an ordinary word.
         return len(stem) > _USUAL_LENGTH and bool(_ADDRESS.search(before) or self._follows_district(before))
 
     def _follows_district(self, before: str) -> bool:
@@ -244,18 +268,21 @@ class AreaNames:
         return any(before.endswith((each, each[:-1])) for each in self._district if len(each) > _USUAL_LENGTH)
 
     def _is_foreign(self, spelling: _Spelling, context: _Context, *, strictly: bool) -> bool:
-        """Return whether a name belongs to another county.
+        """Return whether a name follows that of another county, and so means a place outside our district.
 
-        Pass `strictly` if the text also names our district; any other county's name then decides. Otherwise
-        that is not enough, because people in a development zone write the district around it, and a renamed
-        county's old name is used for years.
+        Pass `strictly` if the text also names our district; the other county's name is then enough. Otherwise
+        it is not, because people in a development zone write the district around it, and a renamed county's
+        old name is used for years. There must then also be a town in between, or the name must be a common
+        one.
         """
         county = _COUNTY.search(context.before)
         if not county or spelling.place.parent in context.above:
             return False
-        if any(county[1][:-1].endswith(each[:-1]) for each in self._district):
+        county_name, town_between = county.groups()
+        # Compare without the last character, since a 县 may have become a 区.
+        if any(county_name[:-1].endswith(each[:-1]) for each in self._district):
             return False
-        is_doubtful = county[2] or _WIDESPREAD.fullmatch(spelling.stem)
+        is_doubtful = town_between or _WIDESPREAD.fullmatch(spelling.stem)
         return strictly or bool(is_doubtful and spelling.place.code not in context.confirmed)
 
 
@@ -302,6 +329,9 @@ def _find_role(context: _Context) -> Role:
     before, after, *_ = context
     home = _HOME.search(before)
     matter = _MATTER.search(before)
-    if matter and not (home and home.start() > matter.start()) and not _ELSEWHERE_BY_DAY.match(after):
+    is_home_nearer = home and matter and home.start() > matter.start()
+    is_work_or_school = _ELSEWHERE_BY_DAY.match(after)
+    if matter and not is_home_nearer and not is_work_or_school:
         return Role.MATTER
-    return Role.HOME if home or after.startswith(("村民", "居民", "的村民", "的居民")) else Role.UNSAID
+    names_residents = after.startswith(("村民", "居民", "的村民", "的居民"))
+    return Role.HOME if home or names_residents else Role.UNSAID

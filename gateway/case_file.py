@@ -106,14 +106,15 @@ def encode_rows(
 
 
 def _collect_values(case: ExportedCase, names: Mapping[str, Name]) -> dict[str, object]:
+    """Return a case's value for each column of an export, with placeholders for what may not be exported."""
     values = asdict(case)
     withheld = {column for part, column in _COLUMNS_OF_PARTS.items() if part in case.withheld_parts}
     values |= {column: _WITHHELD for column in withheld if not values[column]}
-    # The closure `satisfied` is stored for any score.
+    # The closure `satisfied` is stored for any score, so it would mislead if the score is low or withheld.
     is_low = case.score is not None and case.score < SATISFIED_FROM
     if is_low or (case.closure == "satisfied" and "score" in withheld):
         values["closure"] = "rated"
-    # Files get passed around.
+    # Files get passed around, so even those who may read a confidential case do not get its words.
     if case.confidential:
         values |= {"text": _CONFIDENTIAL, "address": _CONFIDENTIAL}
     awaits_redirect = case.state == "classified" and case.waits_for is not None

@@ -12,18 +12,20 @@ _UNKNOWN = Name(zh="地点不明", en="Place unknown")
 
 
 def build_label_key(code: str) -> str:
-    """Return the key under which a place's label stands among the names."""
+    """Return the key of a place's label, such as `town › village`; its plain name is under its code."""
     return f"{code}/label"
 
 
 def index_place_labels(places: Iterable[PlaceView]) -> dict[str, Name]:
-    """Return the labels that differ from a place's name, by `build_label_key`, and the unknown place's name.
+    """Return the labels that lists show instead of a place's plain name, keyed by `build_label_key`.
 
     Village names repeat across towns, so a label begins with the parent place, as in `town › village`. A
-    village's only grid gets the village's label.
+    village's only grid gets the village's label. The name of the unknown place is included under its code.
     """
     by_code = {each.code: each for each in places}
-    grids = Counter(each.parent for each in by_code.values() if each.tier == Tier.GRID and not each.valid_to)
+    grid_counts = Counter(
+        each.parent for each in by_code.values() if each.tier == Tier.GRID and not each.valid_to
+    )
     labels = {UNKNOWN_PLACE: _UNKNOWN}
     for place in by_code.values():
         community = by_code.get(place.parent or "") if place.tier == Tier.GRID else place
@@ -31,8 +33,8 @@ def index_place_labels(places: Iterable[PlaceView]) -> dict[str, Name]:
         if place.tier == Tier.DISTRICT:
             labels[build_label_key(place.code)] = WHOLE_DISTRICT
         elif community and street and street.tier == Tier.STREET:
-            is_part = place is not community and grids[community.code] > 1
-            upper, lower = (community, place) if is_part else (street, community)
+            is_one_of_several_grids = place is not community and grid_counts[community.code] > 1
+            upper, lower = (community, place) if is_one_of_several_grids else (street, community)
             labels[build_label_key(place.code)] = Name(
                 zh=f"{upper.name_zh} › {lower.name_zh}", en=f"{upper.name_en} › {lower.name_en}"
             )

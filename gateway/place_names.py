@@ -79,9 +79,11 @@ class PlaceNames:
         return inside or (self._read_buildings(texts, within) if role is Role.HOME else None) or area
 
     def read_cell(self, cell: str) -> str | None:
-        """Return the place that a column for the place states by its name or code, or None."""
-        if code := self._numbered.find(cell) or (cell if cell in self._parents else None):
-            return self._to_area(code)
+        """Return the code of the place that a spreadsheet's cell gives by number, code or name, or None."""
+        if numbered := self._numbered.find(cell):
+            return self._to_area(numbered)
+        if cell and cell in self._parents:
+            return self._to_area(cell)
         area, _ = self._choose_area([self._areas.read_cell(cell)], None)
         found = self._read_buildings([cell], area.code if area else None) or area
         return found.code if found else None
@@ -103,55 +105,64 @@ class PlaceNames:
     def _choose_area(
         self, mentions: Sequence[Iterable[Mention]], within: str | None
     ) -> tuple[Reading | None, Role | None]:
-        """Return the street or community of the matter, and the role that it has in the text."""
+        """Return the street or community where the matter is, and why the text names it; or two Nones.
+
+        `mentions` has the place names of each text. The first name counts, unless it is the writer's home and
+        another is said to be the place of the matter. Only places inside `within` are considered.
+        """
         groups = self._group(mentions, within)
         if not groups:
             return None, None
-        at, first = groups[0]
-        if first.role is Role.HOME:
-            at, first = next((each for each in groups if each[1].role is Role.MATTER), groups[0])
-        if (code := self._find_common_ancestor(first.codes)) is None or code == within:
+        position, chosen = groups[0]
+        if chosen.role is Role.HOME:
+            of_matter = ((at, each) for at, each in groups if each.role is Role.MATTER)
+            position, chosen = next(of_matter, groups[0])
+        code = self._find_common_ancestor(chosen.codes)
+        if code is None or code == within:
             return None, None
-        # A later name can narrow down a single place, but not a list of places.
-        candidates = groups if len(first.codes) == 1 else []
-        for later, each in candidates:
-            if (
-                (other := self._find_common_ancestor(each.codes))
-                and other != code
-                and self._contains(code, other)
-            ):
-                return Reading(other, later, each.words), first.role
-        return Reading(code, at, first.words), first.role
+        # Another name can narrow down a single place, but not a list of places.
+        if len(chosen.codes) == 1:
+            for other_position, other in groups:
+                inner = self._find_common_ancestor(other.codes)
+                if inner and inner != code and self._contains(code, inner):
+                    return Reading(inner, other_position, other.words), chosen.role
+        return Reading(code, position, chosen.words), chosen.role
 
     def _group(self, mentions: Sequence[Iterable[Mention]], within: str | None) -> list[tuple[int, Mention]]:
         """Return the mentions inside `within`, each with the index of its text.
 
-        An ambiguous name keeps the places that are, or lie in, a place which is named unambiguously; if there
-        are none, it keeps all. Names that are listed together become one mention.
+        If several places share a name, those are preferred that the texts also name unambiguously,
+        themselves or by their town. Names that are listed together, as in 甲村和乙村, become one mention.
         """
         named = [(at, each) for at, found in enumerate(mentions) for each in found]
         certain = {code for _, each in named if len(each.codes) == 1 for code in each.codes}
         groups: list[tuple[int, Mention]] = []
         for at, mention in named:
-            codes = {each for each in mention.codes if each != within and self._contains(within, each)}
-            codes = {
-                each for each in codes if not certain.isdisjoint(self._list_with_ancestors(each))
-            } or codes
+            inside = {each for each in mention.codes if each != within and self._contains(within, each)}
+            preferred = {each for each in inside if not certain.isdisjoint(self._list_with_ancestors(each))}
+            codes = preferred or inside
             if mention.is_joined and groups:
-                first, earlier = groups[-1]
-                groups[-1] = first, earlier._replace(codes=earlier.codes | codes)
+                earlier_at, earlier = groups[-1]
+                groups[-1] = earlier_at, earlier._replace(codes=earlier.codes | codes)
             elif codes:
                 groups.append((at, mention._replace(codes=frozenset(codes))))
         return groups
 
     def _read_buildings(self, texts: Sequence[str], within: str | None) -> Reading | None:
-        """Return the place that contains the buildings, or else the grids, that the texts name in an area."""
+        """Return the narrowest place that contains all the buildings that the texts name inside `within`.
+
+        If they name no building, the grids that they name are used. The result is None unless it is narrower
+        than `within`.
+        """
         named = [each for each in self.find(texts) if self._contains(within, each.code)]
-        codes = {each.code for each in named if each.tier == Tier.BUILDING} or {each.code for each in named}
-        if (code := self._find_common_ancestor(map(self._to_area, codes))) is None or code == within:
+        buildings = {each.code for each in named if each.tier == Tier.BUILDING}
+        codes = buildings or {each.code for each in named}
+        code = self._find_common_ancestor(map(self._to_area, codes))
+        if code is None or code == within:
             return None
+        # Point at the first words that name one of them.
         mentions = ((at, each) for at, text in enumerate(texts) for each in self._gazetteer.mentions(text))
-        return next(Reading(code, at, words) for at, (words, named) in mentions if named & codes)
+        return next(Reading(code, at, words) for at, (words, meant) in mentions if meant & codes)
 
     def _to_area(self, code: str) -> str:
         """Return a building's grid, and any other place's code unchanged."""
@@ -159,7 +170,10 @@ class PlaceNames:
 
     def _find_common_ancestor(self, codes: Iterable[str]) -> str | None:
         """Return the narrowest place below the district that contains all the given ones."""
-        first, *others = [self._list_with_ancestors(each) for each in codes] or [[]]
+        lineages = [self._list_with_ancestors(each) for each in codes]
+        if not lineages:
+            return None
+        first, *others = lineages
         return next((code for code in first if all(code in each for each in others)), None)
 
     def _list_with_ancestors(self, code: str | None) -> list[str]:

@@ -34,7 +34,11 @@ def normalize(code: str) -> str:
 
 
 class CaseCodes:
-    """Derives the codes of cases from the cell's key. They change when a person signs out everywhere."""
+    """Derives the codes by which somebody who shares a phone number opens a private case on another device.
+
+    A code depends on the cell's key and on `last_sign_out`, so it changes when its owner signs out
+    everywhere.
+    """
 
     def __init__(self, key: str) -> None:
         self._key = key.encode()

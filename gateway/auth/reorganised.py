@@ -42,7 +42,7 @@ class Reorganisations:
         return self._known.areas.get(department or "", ()) if Role.DEPARTMENT in roles else ()
 
     def extend_scope(self, roles: Sequence[str], scope: dict[str, str]) -> dict[str, str]:
-        """Return a session's scope with what follows from the tree of places."""
+        """Add to a session's scope its community's dissolved predecessors, or its street office's area."""
         area = self.get_area(roles, scope.get("department"))
         return scope | self.inherited(roles, scope) | ({AREA: " ".join(area)} if area else {})
 

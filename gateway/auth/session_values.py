@@ -61,7 +61,7 @@ class Session(msgspec.Struct, frozen=True, kw_only=True):
         return self.used_at or self.created_at
 
     def with_last_use(self, now: datetime) -> Session:
-        """Return a copy marked as used at `now`; this extends the session of a named device."""
+        """Return a copy marked as used at `now`. Only a session on a named device is prolonged by its use."""
         expires_at = self.expires_at if self.device is None else now + ON_DEVICE
         return msgspec.structs.replace(self, used_at=now, expires_at=expires_at).with_capped_expiry()
 

@@ -7,9 +7,10 @@ from gateway.background.eraser import ask_as_system
 
 
 def copy_doors(rpc: Rpc) -> None:
-    """Copy the new homes of applicants who have moved from registry into their applications in intake.
+    """Ask registry where applicants who have moved live, and have intake note that in their applications.
 
     Raises: the errors of RPC if a service does not answer.
     """
     if moved := ask_as_system(rpc, ListMovedApplicants()):
-        ask_as_system(rpc, NoteApplicantHomes(homes=ask_as_system(rpc, LocateHomes(person_ids=moved))))
+        homes = ask_as_system(rpc, LocateHomes(person_ids=moved))
+        ask_as_system(rpc, NoteApplicantHomes(homes=homes))

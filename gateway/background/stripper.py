@@ -63,7 +63,7 @@ def _try_to_strip(media_id: UUID, database: Database, storage: Storage) -> bool:
     except (confined.ProgramFailedError, OSError) as error:
         log.warning("stripping.postponed", media_id=str(media_id), error=type(error).__name__)
         return False
-    # An erasure removes the files one by one, and the original must not come back after it.
+    # If the upload was erased meanwhile, `replace` has just brought its original back.
     if not storage.exists(upload.shown_path):
         storage.remove(upload.original_path)
     return True

@@ -22,16 +22,17 @@ _version_lock = threading.Lock()
 class Resting:
     """Wraps a timer's work, and skips it for up to a minute while the database is unchanged.
 
-    All databases of a cell are on one server, so the gateway's shows whether a service has written.
+    All databases of a cell are on one server, so the gateway's own connection notices any service's writes.
     """
 
     def __init__(self, database: Database, work: Callable[[], None]) -> None:
         self._database = database
         self._work = work
-        self._version, self._done_at = "", 0.0
+        self._version = ""
+        self._done_at = 0.0
 
     def __call__(self) -> None:
-        """Do the work, unless it has succeeded since the last change."""
+        """Do the work if the database has changed since its last successful run, or a minute has passed."""
         with _version_lock, self._database.reading() as connection:
             version = read_version(connection)
         if version != self._version or time.monotonic() - self._done_at > _MAX_REST_S:

@@ -9,17 +9,25 @@ from gateway.bulletin.samples import EMPTY, SCORED, UNSCORED
 
 def write_document(bulletin: Bulletin, template: bytes) -> bytes:
     """Return the .docx file; the same facts give the same bytes. Raises: UnfitTemplate, Unavailable."""
-    return run_job(Job(template=template, drafts=[_draft(bulletin)]))[0]
+    return run_job(Job(template=template, drafts=[_build_draft(bulletin)]))[0]
 
 
 def try_template(template: bytes) -> None:
     """Fill a template with samples of each kind of bulletin. Raises: UnfitTemplate."""
     run_job(
-        Job(template=template, drafts=[_draft(each) for each in (SCORED, UNSCORED, EMPTY)], is_trial=True)
+        Job(
+            template=template,
+            drafts=[_build_draft(each) for each in (SCORED, UNSCORED, EMPTY)],
+            is_trial=True,
+        )
     )
 
 
-def _draft(bulletin: Bulletin) -> Draft:
+def _build_draft(bulletin: Bulletin) -> Draft:
+    """Return what fills the template: the fields, and a chart of the cases by category.
+
+    The chart has a second series for the previous period if that had any cases.
+    """
     fields = build_fields(bulletin)
     names = [each["名称"] for each in fields["类别"]]
     series = [(fields["本期"], [each["件数"] for each in fields["类别"]])]

@@ -75,13 +75,15 @@ def _describe_period(bulletin: Bulletin) -> Fields:
 
 
 def _describe_volume(bulletin: Bulletin) -> Fields:
-    volume, now, before = bulletin.volume, bulletin.results, bulletin.before.results
-    than = wording.name_periods(bulletin)[1]
+    """Return the fields for the numbers of cases, and for the rates that are based on any case."""
+    volume = bulletin.volume
+    now, before = bulletin.results, bulletin.before.results
+    _, before_name = wording.name_periods(bulletin)
     rates = [
         _describe_share(getattr(now, rate))
         | {
             "名称": name,
-            "变化": wording.describe_rate_change(getattr(now, rate), getattr(before, rate), than),
+            "变化": wording.describe_rate_change(getattr(now, rate), getattr(before, rate), before_name),
         }
         for rate, name in RATES.items()
     ]
@@ -139,6 +141,8 @@ def _describe_labels(counts: Sequence[LabelCount], subject: str) -> list[Fields]
 
 
 def _describe_categories(bulletin: Bulletin) -> Fields:
+    """Return the fields for the categories in the chart, the largest ones, and those that grew most."""
+
     def describe(category: GroupVolume) -> Fields:
         more = category.reported - category.reported_before
         return {
@@ -160,6 +164,7 @@ def _describe_categories(bulletin: Bulletin) -> Fields:
 
 
 def _describe_places(bulletin: Bulletin, table_numbers: Iterator[int]) -> Fields:
+    """Return the fields for hot places and recurring problems. An empty table takes no table number."""
     return {
         "小区": [_describe_place(each) for each in bulletin.estates],
         "村": [_describe_place(each) for each in bulletin.villages],
@@ -197,6 +202,7 @@ def _describe_problem(problem: BulletinProblem) -> Fields:
 
 
 def _describe_units(bulletin: Bulletin, table_numbers: Iterator[int]) -> Fields:
+    """Return the fields for the weights and for the tables of units, each of which is a numbered section."""
     weights, units = bulletin.weights, bulletin.units
     tables = [(name, table) for name, table in wording.list_unit_tables(bulletin) if table.rows]
     return {
@@ -212,6 +218,7 @@ def _describe_units(bulletin: Bulletin, table_numbers: Iterator[int]) -> Fields:
 
 
 def _describe_table(table: UnitTable) -> Fields:
+    """Return the fields for a group of units: its rows, the best ranked, the busiest, and the total."""
     rows: list[Fields] = [
         _describe_results(row.results) | {"名称": row.name, "名次": row.rank, "得分": row.score}
         for row in table.rows

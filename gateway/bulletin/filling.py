@@ -44,7 +44,7 @@ class Job(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class Filled(msgspec.Struct, frozen=True, kw_only=True, tag=True):
-    """The document of each draft."""
+    """The result of a job that succeeded: one .docx file for each of its drafts, in their order."""
 
     documents: list[bytes]
 

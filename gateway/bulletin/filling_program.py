@@ -94,8 +94,12 @@ def _check_marks(parts: Mapping[str, bytes]) -> None:
 
 
 def _check_fields(template: DocxTemplate, environment: Any, fields: Mapping[str, Any]) -> None:
-    """Check the fields of all branches, also of those that no sample takes. Raises: UnfitError."""
+    """Check that a template's syntax is valid, and that it uses some `fields` and no unknown ones.
+
+    This also covers the branches that no sample bulletin takes. Raises: UnfitError.
+    """
     source = template.patch_xml(template.xml_to_string(template.get_docx().element.body))
+    # With one paragraph on each line, the line number of an error identifies the paragraph to quote.
     paragraphs = re.sub(r"(?=<w:p[ >])", "\n", source.replace("\n", ""))
     try:
         environment.parse(paragraphs)
@@ -122,30 +126,34 @@ def _draw_chart(parts: dict[str, bytes], chart: Chart) -> dict[str, bytes]:
         elif _CHART.fullmatch(name):
             root = parse_xml(part)
             drawn = list(root.iter(qn("c:ser")))
-            for series in drawn[len(chart.series) :]:
+            unused = drawn[len(chart.series) :]
+            for series in unused:
                 series.getparent().remove(series)
             # In the workbook, column A has the names, B and C the series, and row 1 the titles.
             for series, column, (title, values) in zip(drawn, "BC", chart.series, strict=False):
-                last = max(len(values), 1) + 1
+                last_row = max(len(values), 1) + 1
                 _set_cells(series.find(qn("c:tx")), "str", f"${column}$1", [title])
-                _set_cells(series.find(qn("c:cat")), "str", f"$A$2:$A${last}", chart.names)
-                _set_cells(series.find(qn("c:val")), "num", f"${column}$2:${column}${last}", values)
+                _set_cells(series.find(qn("c:cat")), "str", f"$A$2:$A${last_row}", chart.names)
+                _set_cells(series.find(qn("c:val")), "num", f"${column}$2:${column}${last_row}", values)
             parts[name] = serialize_part_xml(root)
     return parts
 
 
 def _set_cells(holder: Any, kind: str, cells: str, values: Sequence[object]) -> None:
-    """Point a part of a chart's series at workbook cells, and set the cached values that Word draws."""
+    """Link a part of a chart's series to the workbook's `cells`, and store the `values` that Word draws.
+
+    `holder` is the XML element of the series' title, names or numbers. `kind` is `str` or `num`.
+    """
     holder.clear()
-    reference = _append(holder, f"c:{kind}Ref")
-    _append(reference, "c:f").text = f"{CHART_SHEET}!{cells}"
-    cache = _append(reference, f"c:{kind}Cache")
-    _append(cache, "c:ptCount", val=str(len(values)))
+    reference = _add_child(holder, f"c:{kind}Ref")
+    _add_child(reference, "c:f").text = f"{CHART_SHEET}!{cells}"
+    cache = _add_child(reference, f"c:{kind}Cache")
+    _add_child(cache, "c:ptCount", val=str(len(values)))
     for index, value in enumerate(values):
-        _append(_append(cache, "c:pt", idx=str(index)), "c:v").text = str(value)
+        _add_child(_add_child(cache, "c:pt", idx=str(index)), "c:v").text = str(value)
 
 
-def _append(parent: Any, tag: str, **attributes: str) -> Any:
+def _add_child(parent: Any, tag: str, **attributes: str) -> Any:
     parent.append(parent.makeelement(qn(tag), attributes))
     return parent[-1]
 
@@ -156,7 +164,7 @@ def _unpack(content: bytes) -> dict[str, bytes]:
 
 
 def _pack(parts: Mapping[str, bytes]) -> bytes:
-    """Return a package without any time of saving, so that the same facts give the same bytes."""
+    """Zip the parts of an Office file without timestamps, so that the same facts give the same bytes."""
     file = io.BytesIO()
     with zipfile.ZipFile(file, "w") as package:
         for name, part in parts.items():
@@ -173,8 +181,9 @@ def _try_to_fill(job: Job) -> Filled | Fault:
         return fault
     except UndefinedError as error:
         # Jinja quotes the missing name last in its message.
-        name = re.findall(r"'([^']*)'", str(error)) or [""]
-        return Fault(cause="unknown_field", text=name[-1][:_EXCERPT_LENGTH])
+        quoted = re.findall(r"'([^']*)'", str(error))
+        name = quoted[-1] if quoted else ""
+        return Fault(cause="unknown_field", text=name[:_EXCERPT_LENGTH])
     except MemoryError:
         return Fault(cause="endless")
     except Exception as error:  # noqa: BLE001 - a template can raise anything

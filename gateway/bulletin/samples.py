@@ -11,6 +11,7 @@ from contracts.intake.views.review import MedianTime, Share, Way, WayFigures
 
 
 def _results(reported: int, good: int) -> views.Results:
+    """Return sample results in which each of the four rates is `good` out of `reported`."""
     share = Share(numerator=good, denominator=reported)
     return views.Results(
         reported=reported, response=share, on_time=share, resolution=share, overall_satisfaction=share

@@ -46,7 +46,7 @@ def format_day(day: date) -> str:
 
 
 def format_period(since: date, until: date) -> str:
-    """Return a period as a month, a day, or its first and last day without what they share."""
+    """Return a period as 2026年3月, 2026年3月5日 or 2026年3月5日至11日. `until` is the day after its last."""
     last = until - _DAY
     if is_month(since, until):
         return f"{since.year}年{since.month}月"
@@ -58,12 +58,14 @@ def format_period(since: date, until: date) -> str:
 
 def name_periods(bulletin: Bulletin) -> tuple[str, str]:
     """Return what a sentence calls the bulletin's period, and the one before."""
-    since, until, before = bulletin.since, bulletin.until, bulletin.before
+    since, until = bulletin.since, bulletin.until
+    # While a period is running, it is compared with only the same days (同期) of the one before.
+    is_before_whole = bulletin.before.until == since
     if is_month(since, until):
-        return f"{since.month}月", "上月" if before.until == since else "上月同期"
+        return f"{since.month}月", "上月" if is_before_whole else "上月同期"
     if until - since == _WEEK and since.weekday() == 0:
-        return "本周", "上周" if before.until == since else "上周同期"
-    if until - since == _DAY and before.until == since:
+        return "本周", "上周" if is_before_whole else "上周同期"
+    if until - since == _DAY and is_before_whole:
         return "当日", "前一日"
     return "本期", "上期"
 
@@ -93,7 +95,10 @@ def describe_change(now: int, before: int) -> str:
 
 
 def describe_rate_change(now: Share, before: Share, than: str) -> str:
-    """Return how a rate differs from an earlier one, as both are printed; nothing if either has no cases."""
+    """Return a phrase such as 比上月提高1.2个百分点, where `than` is 上月; empty if either rate has no cases.
+
+    The rates are rounded first, so that the difference agrees with the printed figures.
+    """
     new, old = (to_permille(each.numerator, each.denominator) for each in (now, before))
     if new is None or old is None:
         return ""

@@ -39,9 +39,9 @@ _VOLUME = {
 def write_tables(bulletin: Bulletin) -> bytes:
     """Return the .xlsx file. Each sheet has a title, its headings, and then its rows."""
     period = f"{bulletin.district}{format_period(bulletin.since, bulletin.until)}"
-    read = f"数据截至{format_day(to_local_day(bulletin.at))}{'，已锁定' if bulletin.frozen_at else ''}"
+    as_of = f"数据截至{format_day(to_local_day(bulletin.at))}{'，已锁定' if bulletin.frozen_at else ''}"
     return write_workbook(
-        Worksheet(name, [[f"{period}　{name}（{read}）"], headings, *rows], heading=1)
+        Worksheet(name, [[f"{period}　{name}（{as_of}）"], headings, *rows], heading=1)
         for name, headings, rows in _list_tables(bulletin)
     )
 
@@ -56,8 +56,8 @@ def _list_tables(bulletin: Bulletin) -> Iterator[Table]:
     if bulletin.ticket_sources:
         yield _tabulate_labels("市级转办来源", bulletin.ticket_sources)
         yield _tabulate_labels("市级转办类型", bulletin.ticket_kinds)
-    yield _tabulate_groups("类别", bulletin.categories, rest="未分类")
-    yield _tabulate_groups("属地", bulletin.communities, rest="不计入属地")
+    yield _tabulate_groups("类别", bulletin.categories, rest_name="未分类")
+    yield _tabulate_groups("属地", bulletin.communities, rest_name="不计入属地")
     yield _tabulate_places("诉求集中的小区", bulletin.estates)
     if bulletin.villages:
         yield _tabulate_places("诉求集中的村（社区）", bulletin.villages)
@@ -80,6 +80,7 @@ def _list_totals(bulletin: Bulletin) -> Iterator[Table]:
 
 
 def _list_units(bulletin: Bulletin) -> Iterator[Table]:
+    """Yield a table for each group of units, one with the totals of the groups, and one with any weights."""
     units = bulletin.units
     tables = wording.list_unit_tables(bulletin)
     for name, table in tables:
@@ -99,16 +100,12 @@ def _list_units(bulletin: Bulletin) -> Iterator[Table]:
 
 
 def _tabulate_units(name: str, table: UnitTable, *, is_scored: bool) -> Table:
-    rows: list[Row] = [
-        (row.name, *_list_results(row.results), *((float(row.score), row.rank) if row.score else ()))
-        for row in table.rows
-    ]
-    headings = (
-        "单位",
-        "承办量",
-        *_list_rate_headings(*RATES.values()),
-        *(("得分", "名次") if is_scored else ()),
-    )
+    rows: list[Row] = []
+    for unit in table.rows:
+        score_cells: Row = (float(unit.score), unit.rank) if unit.score else ()
+        rows.append((unit.name, *_list_results(unit.results), *score_cells))
+    score_headings = ["得分", "名次"] if is_scored else []
+    headings = ("单位", "承办量", *_list_rate_headings(*RATES.values()), *score_headings)
     return name, headings, [*rows, (_TOTAL, *_list_results(table.total))]
 
 
@@ -132,10 +129,11 @@ def _tabulate_counts(name: str, counts: Sequence[tuple[str, int]]) -> Table:
     return name, (name, "有效诉求", "占比"), rows
 
 
-def _tabulate_groups(name: str, groups: Sequence[GroupVolume], *, rest: str) -> Table:
+def _tabulate_groups(name: str, groups: Sequence[GroupVolume], *, rest_name: str) -> Table:
+    """Return the table of categories or communities. Households have no total, since groups share them."""
     rows: list[Row] = [
         (
-            rest if each.code == REST else each.name,
+            rest_name if each.code == REST else each.name,
             *(each.reported, each.reported_before, each.households, each.households_before),
         )
         for each in groups
@@ -180,6 +178,7 @@ def _tabulate_problems(bulletin: Bulletin) -> Table:
 
 
 def _tabulate_ways(bulletin: Bulletin) -> Table:
+    """Return the table that compares cases handled through a street with those sent to a community."""
     rows = [
         (
             *(_WAYS[each.way], each.reported, *_list_median(each.signing), *_list_median(each.answering)),
@@ -192,14 +191,17 @@ def _tabulate_ways(bulletin: Bulletin) -> Table:
 
 
 def _list_median(time: MedianTime) -> Row:
+    """Return two cells: the number of cases that reached a step, and their median time to it in hours."""
     return time.cases, None if time.median_s is None else time.median_s / 3600
 
 
 def _list_rate_headings(*names: str) -> list[str]:
+    """Return three headings for each rate: for its percentage, its numerator and its denominator."""
     return [f"{name}{part}" for name in names for part in ("", "分子", "分母")]
 
 
 def _list_results(results: Results) -> Row:
+    """Return the number of cases, followed by the three cells of each rate."""
     return [results.reported, *(cell for rate in RATES for cell in _list_share(getattr(results, rate)))]
 
 

@@ -26,6 +26,7 @@ class SharedResults[T]:
         return self._run(key, make).result()
 
     def _make(self, _key: Hashable, make: Callable[[], T]) -> Future[T]:
+        """Run `make`, and wrap its result or its exception in a future, so that either can be cached."""
         made: Future[T] = Future()
         try:
             made.set_result(make())

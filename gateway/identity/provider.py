@@ -212,8 +212,9 @@ class _OidcClient(OAuth2Mixin, OpenIDMixin, BaseApp):
 
     def fetch_name(self, token: dict[str, Any], *, subject: str) -> str:
         """Ask for a user's name, which a provider may leave out of its token (OpenID Connect Core, 5.4)."""
-        more = self.userinfo(token=token) if _USERINFO in self.load_server_metadata() else {}
-        return _find_name(more) if more.get("sub") == subject else ""
+        claims = self.userinfo(token=token) if _USERINFO in self.load_server_metadata() else {}
+        # An answer about anybody but the token's `subject` must not be used.
+        return _find_name(claims) if claims.get("sub") == subject else ""
 
     def _validate_metadata(self, metadata: Any) -> dict[str, Any]:
         if not isinstance(metadata, dict) or not _is_same_issuer(

@@ -129,11 +129,11 @@ def concerns(principal: Principal, change: News) -> bool:
 
 
 def may_be_withheld(principal: Principal, change: Change) -> bool:
-    """Return whether a recipient must not get a change's ids, because the case may be hidden from it.
+    """Return whether the case of a change may be hidden from a recipient, who then must not get its ids.
 
-    This applies to a private case that the session could not open when its stream began. It also applies to
-    any order of another unit in a street office's area, since the change does not say if the street may read
-    its case.
+    That is so for a private case that the session could not open when its stream began. It is also so when a
+    street office hears of another unit's order in its area, since the change does not say whether the street
+    may read the case.
     """
     if change.restriction.is_kept_from_family and not principal.may_open(change.case_id):
         return True
@@ -142,6 +142,7 @@ def may_be_withheld(principal: Principal, change: Change) -> bool:
 
 
 def _is_open_to_street(change: Change) -> bool:
+    """Return whether a street office may hear of a case just because the case lies in its area."""
     return change.restriction.is_open_to_street and not (change.place_unconfirmed or change.watch_alarm)
 
 

@@ -23,28 +23,33 @@ _JFIF = re.compile(rb"\xff\xe0..(JFIF\0.{7})", re.DOTALL)
 
 
 def _iter_segments(jpeg: bytes) -> Iterator[bytes]:
-    """Yield the segments of the first picture. Phones append further pictures, videos and notes after it."""
-    found = _MARKER.search(jpeg)
-    while found and found[0] != _END:
-        start = found.start()
-        end = found.end() + int.from_bytes(jpeg[found.end() : found.end() + 2])
-        is_scan = found[0] == _SCAN
-        found = _MARKER.search(jpeg, end)
-        if is_scan:
+    """Yield the segments of a JPEG's first picture; phones append further pictures and videos after it.
+
+    A segment is a marker, two bytes that give its length, and its content.
+    """
+    marker = _MARKER.search(jpeg)
+    while marker and marker.group() != _END:
+        length = int.from_bytes(jpeg[marker.end() : marker.end() + 2])
+        end = marker.end() + length
+        next_marker = _MARKER.search(jpeg, end)
+        if marker.group() == _SCAN:
             # The length of a scan covers only its header; its data run on to the next marker.
-            end = found.start() if found else len(jpeg)
-        yield jpeg[start:end]
+            end = next_marker.start() if next_marker else len(jpeg)
+        yield jpeg[marker.start() : end]
+        marker = next_marker
 
 
 def _build_segment(marker: bytes, content: bytes) -> bytes:
+    """Return a JPEG segment. Its length field counts its own two bytes too."""
     return marker + (len(content) + 2).to_bytes(2) + content
 
 
 def _copy_jpeg(jpeg: bytes, exif: bytes) -> bytes:
     """Return a JPEG with the same pixels and colours, and with `exif` in place of all its metadata."""
     segments = list(_iter_segments(jpeg))
-    # The two zero bytes give the thumbnail a size of 0 by 0.
-    jfif = [_build_segment(_APP0, found[1] + bytes(2)) for each in segments if (found := _JFIF.match(each))]
+    headers = [found[1] for found in map(_JFIF.match, segments) if found]
+    # Keep the JFIF header without its thumbnail, whose size the two zero bytes set to 0 by 0.
+    jfif = [_build_segment(_APP0, header + bytes(2)) for header in headers]
     return b"".join((_START, *jfif, _build_segment(_APP1, exif), *filter(_NEEDED.match, segments), _END))
 
 

@@ -134,6 +134,10 @@ class Inspector:
         return file_type
 
     def _is_word(self, file: Path, supposed: FileType) -> bool:
+        """Return whether a file that begins like the `supposed` type, DOC or DOCX, really is a Word document.
+
+        Other formats begin with the same bytes. A .docx with macros does not count.
+        """
         if supposed == DOC:
             return self._detect_mime is not None and self._detect_mime(file.read_bytes()) == DOC.mime
         try:

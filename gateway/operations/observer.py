@@ -126,8 +126,10 @@ class Observer:
             samples.append(Sample("prometheus_up", {}, report is not None))
         if report:
             scraped = {each.labels.get("process") for each in report.samples if each.name == parts.UP}
-            missing = [each for each in self._rules if not each.metric and each.name not in report.alerts]
-            samples.append(Sample("prometheus_gaps", {}, len(missing) + len({*self._processes} - scraped)))
+            unscraped = set(self._processes) - scraped
+            # A rule without a metric is one that Prometheus should evaluate.
+            unevaluated = [each for each in self._rules if not each.metric and each.name not in report.alerts]
+            samples.append(Sample("prometheus_gaps", {}, len(unevaluated) + len(unscraped)))
         return [*samples, *self.upkeep.look(at), *self._further()]
 
     def _check(self, rule: Rule, samples: Iterable[Sample], at: datetime) -> list[Alert]:
@@ -177,6 +179,7 @@ def _describe(rule: Rule, alerts: Sequence[Alert], at: datetime, *, notice: time
 
 
 def _list_watched(rules: Iterable[Rule], problems: Sequence[Problem]) -> tuple[Watched, ...]:
+    """Return each alert that is watched, and whether it fires. An early warning does not count as firing."""
     fires = {each.alert for each in problems if each.urgency is not Urgency.EARLY}
     return tuple(
         Watched(
@@ -193,6 +196,7 @@ def _list_watched(rules: Iterable[Rule], problems: Sequence[Problem]) -> tuple[W
 def _find_code(labels: Mapping[str, str]) -> str:
     """Return the department, process or channel that an alert is about; empty for the whole cell."""
     about = next((labels[name] for name in _ABOUT if name in labels), "")
+    # A queue stands for the department or service in its name: `department.CGJ.dead` gives CGJ.
     queue = _QUEUE.fullmatch(about)
     return about if queue is None else next(filter(None, queue.groups()))
 

@@ -82,7 +82,8 @@ class Queues:
 
 def have_queues_stopped(values: Mapping[str, float]) -> bool:
     """Return whether the broker's metrics say that none of its quorum queues runs."""
-    # Each running queue adds at least 1. A broker that has just started reports 0 until it has counted.
+    # The metric sums the queues' Raft terms, and a running queue's term is at least 1. A broker that has just
+    # started reports 0 until it has counted them.
     return values.get(_BROKER_TERMS) == 0 and values.get(_BROKER_UPTIME, 0) >= _COUNTED_AFTER_S
 
 

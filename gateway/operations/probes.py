@@ -38,6 +38,7 @@ def parse_targets(text: str) -> tuple[Target, ...]:
 
 
 def _parse_target(text: str) -> Target:
+    """Parse `process=host:port`."""
     process, _, address = text.partition("=")
     host, _, port = address.rpartition(":")
     return Target(process, host, int(port))

@@ -70,13 +70,16 @@ def fetch[T](url: str, path: str, kind: type[T], params: Mapping[str, str], *, t
 
 def fetch_report(url: str, metrics: Iterable[str]) -> Report | None:
     """Return the alerts and the values of `metrics`; None if Prometheus does not answer."""
-    query = f'{{__name__=~"{"|".join(metrics)}"}}'
+    any_metric = "|".join(metrics)
+    query = f'{{__name__=~"{any_metric}"}}'
     try:
         groups = fetch(url, "rules", _Groups, {"type": "alert"}, timeout_s=_TIMEOUT_S).groups
         series = fetch(url, "query", _Vector, {"query": query}, timeout_s=_TIMEOUT_S).result
     except OSError, ValueError, msgspec.MsgspecError:
         return None
+    evaluated = [rule for group in groups for rule in group.rules if rule.health != "err"]
     return Report(
-        alerts={each.name: each.alerts for group in groups for each in group.rules if each.health != "err"},
+        alerts={rule.name: rule.alerts for rule in evaluated},
+        # A series' `value` is a pair of a time and a number.
         samples=[Sample(each.metric["__name__"], each.metric, each.value[1]) for each in series],
     )

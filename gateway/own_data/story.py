@@ -20,7 +20,7 @@ from gateway.site.words import Words
 
 # Fields that people type are always included, even if they look like a code, such as the answer 302.
 _TYPED = frozenset({"text", "question", "answer", "reason", "address"})
-_WORDS = re.compile(r"[^\x00-\x7f]|(^| )[A-Za-z]+ ")
+_PROSE = re.compile(r"[^\x00-\x7f]|(^| )[A-Za-z]+ ")
 _STEP_NAMES = {**TERMS.life_cycles["order"].steps, **TERMS.life_cycles["case"].steps}
 
 
@@ -41,23 +41,28 @@ class Story(NamedTuple):
 
 
 class _Field(NamedTuple):
+    """A value to print. `name` is the field whose label it gets, or empty if it gets none."""
+
     name: str
     value: str
 
     @property
     def key(self) -> object:
         """The key for removing duplicates. Prose is compared by its value alone, so that it appears once."""
-        return self.value if _WORDS.search(self.value) else self
+        return self.value if _PROSE.search(self.value) else self
 
 
 class StoryWriter:
-    """Writes the stories of cases in one language. `names` has those of departments."""
+    """Turns cases into readable lines for the file of a person's own data, in the language of `words`.
+
+    `texts` has the labels of fields and of their coded values, and `names` the names of departments.
+    """
 
     def __init__(self, words: Words, texts: Mapping[str, Name], names: Mapping[str, Name]) -> None:
         self._words, self._texts, self._names = words, texts, names
 
     def write(self, case: OwnReport | JoinedCase) -> Story:
-        """Return the story of a case."""
+        """Return the story of a case. Its details leave out whatever the report or a step already says."""
         said = {"text": case.text, "address": case.address} if isinstance(case, OwnReport) else {}
         report = self._list_fields(said)
         steps = [(at, step, self._list_fields(detail)) for at, step, detail in _list_steps(case)]
@@ -78,7 +83,10 @@ class StoryWriter:
         return list(self._walk(value, key="", label=""))
 
     def _walk(self, value: object, *, key: str, label: str) -> Iterator[_Field]:
-        """Yield the values worth reading, each under the name of the nearest field that has a label."""
+        """Yield the values in a nested structure that are prose, or whose field has a label.
+
+        `key` is the field that holds `value`, and `label` the nearest enclosing field that has a label.
+        """
         has_label = f"field_{key}" in self._texts
         label = key if has_label else label
         if key == "building":
@@ -89,14 +97,19 @@ class StoryWriter:
         elif isinstance(value, list | tuple):
             for each in value:
                 yield from self._walk(each, key=key, label=label)
-        elif value not in {None, ""} and (has_label or key in _TYPED or _WORDS.search(str(value))):
-            yield _Field(label, str(value))
+        elif value not in {None, ""}:
+            is_prose = key in _TYPED or _PROSE.search(str(value))
+            if has_label or is_prose:
+                yield _Field(label, str(value))
 
     def _format(self, field: _Field) -> str:
+        """Return a field as a line with its label. A code is replaced by its name, if it has one."""
         if not field.name:
             return field.value
-        known = self._texts.get(f"{field.name}_{field.value.lower()}")
-        known = self._names.get(field.value) if field.name == "department" else known
+        if field.name == "department":
+            known = self._names.get(field.value)
+        else:
+            known = self._texts.get(f"{field.name}_{field.value.lower()}")
         return self._words(f"field_{field.name}", value=self._words.of(known) if known else field.value)
 
     def _name_step(self, step: str) -> str:
@@ -104,8 +117,12 @@ class StoryWriter:
 
 
 def _list_steps(case: OwnReport | JoinedCase) -> list[tuple[datetime, str, dict[str, str]]]:
-    """Return the steps of a case and of its orders, oldest first."""
-    timeline, steps = case.record.timeline, []
+    """Return the time, name and details of each step of a case and of its orders, oldest first.
+
+    Left out are facts that came too late to change the case, and the case's copy of an order's result.
+    """
+    timeline = case.record.timeline
+    steps = []
     history = [entry for order in case.record.orders for entry in order.history]
     is_result_told = any(each.step == "complete" for each in history)
     for entry in timeline.entries if timeline else ():

@@ -52,7 +52,7 @@ def list_for_department(order: OrderView) -> EvidenceListing:
     return _with_results(listing, [order])
 
 
-def list_of_results(order: OrderView) -> tuple[Evidence, ...]:
+def list_result_files(order: OrderView) -> tuple[Evidence, ...]:
     """Return the files of an order's results, and of its draft if the caller may read that."""
     of_parts = (each for part in order.parts for each in part.evidence)
     return (*order.evidence, *of_parts, *(order.draft.evidence if order.draft else ()))
@@ -67,7 +67,7 @@ def _with_results(listing: EvidenceListing, orders: Sequence[OrderView]) -> Evid
     more = {
         piece.media_id: HeldEvidence(**msgspec.structs.asdict(piece), stage="result", cycle=order.cycle)
         for order in orders
-        for piece in list_of_results(order)
+        for piece in list_result_files(order)
         if piece.media_id not in known
     }
     return msgspec.structs.replace(listing, items=(*listing.items, *more.values()))

@@ -57,6 +57,7 @@ def _locate(report: Mapping[str, Any]) -> GridFound:
 
 
 def _to_fields(report: Mapping[str, Any], found: GridFound) -> dict[str, Any]:
+    """Return the command's fields for what was found; `found_grid` only if the report states no grid."""
     fields = {"found_grid": None if report.get("grid") else found.grid, "found_place": found.place}
     return {name: value for name, value in fields.items() if value}
 
@@ -66,19 +67,20 @@ def _is_danger(report: Mapping[str, Any]) -> bool:
 
 
 def _mention_place(report: Mapping[str, Any], *, home: str | None) -> dict[str, PlaceMention]:
-    """Return the command's field `mention`, an unconfirmed place, or no field.
+    """Return the command's field `mention`, a likely but unconfirmed place; empty if there is none.
 
-    `home` is the reporter's grid, if the report was placed only by that. The place that the words name is
-    then mentioned only if they contradict `home`; if they do not, a danger gets `home` itself as its mention.
+    That is normally the place that the report's words name. `home` is the reporter's grid, if the report was
+    placed by nothing else. Unless the words contradict `home`, a danger then gets `home` as its mention, and
+    any other report gets none.
     """
     names = app_services().place_names.get()
     address, text = _get_place_texts(report)
     mention = names and names.find_mention({MentionSource.ADDRESS: address, MentionSource.TEXT: text})
-    if home and not (mention and _is_in_doubt(report, grid=home, building=None)):
-        mention = (
-            PlaceMention(code=home, source=MentionSource.HOME, start=0, end=0) if _is_danger(report) else None
-        )
-    return {"mention": mention} if mention else {}
+    if mention and (not home or _is_in_doubt(report, grid=home, building=None)):
+        return {"mention": mention}
+    if home and _is_danger(report):
+        return {"mention": PlaceMention(code=home, source=MentionSource.HOME, start=0, end=0)}
+    return {}
 
 
 def _is_in_doubt(report: Mapping[str, Any], *, grid: str, building: str | None) -> bool:
@@ -127,7 +129,8 @@ def _find(report: Mapping[str, Any], *, is_grid_known: bool) -> GridFound:
 def _infer_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> GridFound:
     """Infer a report's grid from its position, its text and the reporter's home.
 
-    A position away from home is preferred, then a place that the text names, then the home.
+    A position away from home is preferred, then a place that the text names, then the home. The home is not
+    used for a report about somewhere else, or for an anonymous danger.
     """
     found = send_query(FindGrid(points=points))
     if found.by_home and (report.get("elsewhere") or (report.get("anonymous") and _is_danger(report))):
@@ -138,6 +141,7 @@ def _infer_grid(report: Mapping[str, Any], points: tuple[Point, ...]) -> GridFou
     if not named:
         return found
     if found.grid in named:
+        # The text confirms the grid, so the result is not marked `by_home`.
         return GridFound(grid=found.grid)
     # People report from home what they saw elsewhere. Take the first named grid, since asking the reporter
     # to choose one could hold up a danger.

@@ -145,6 +145,7 @@ def _collect(record: PersonRecord, *, with_cases: bool) -> OwnData:
 
 
 def _read_report(view: CaseView) -> OwnReport:
+    """Return a case as it goes into a person's data: its view, its record and the report's files."""
     record = _read_record(view)
     shown = asdict(view)
     shown |= {"address": view.address or "", "meaning": view.traits and view.traits.meaning}
@@ -156,7 +157,10 @@ def _read_report(view: CaseView) -> OwnReport:
 
 
 def _read_joined(joined: JoinedReport) -> JoinedCase:
-    """Return a joined case with its record; if the case itself is hidden, with at most its proceeding."""
+    """Return a case that the person has joined, with its record.
+
+    If they may not see the case itself, the record has only its proceeding, if they may see that.
+    """
     view = _find(GetCase(case_id=joined.case_id))
     record = (
         _read_record(view) if view else CaseRecord(proceeding=_find(GetProceeding(case_id=joined.case_id)))
@@ -165,6 +169,10 @@ def _read_joined(joined: JoinedReport) -> JoinedCase:
 
 
 def _read_record(view: CaseView) -> CaseRecord:
+    """Fetch what has happened in a case.
+
+    Only a procedure with findings has a proceeding, and only a merged report has a separate outcome.
+    """
     case_id = view.case_id
     return CaseRecord(
         timeline=add_resolutions(send_query(GetTimeline(case_id=case_id))),

@@ -24,7 +24,10 @@ routes = Routes("shared_phones", "Private matters of people who share a phone nu
 
 @routes.view("GET", f"{CASE}/code", RESIDENT, answer=CaseCode, problems=("not_found",))
 def get_case_code(case_id: UUID) -> Response:
-    """Return the code of a case that this device has reported or got a code for."""
+    """Return the code that opens one of your cases on another device, if you share a phone number.
+
+    This device must have reported the case, or have opened it with a code.
+    """
     if not (principal().shares_number and principal().may_open(case_id)):
         raise NotFound
     return answer(CaseCode(code=app_services().case_codes.derive(case_id, caller().session.last_sign_out)))
@@ -42,9 +45,10 @@ def get_case_code(case_id: UUID) -> Response:
 )
 @limits.guarded
 def open_private_matters(body: dict[str, Any]) -> Response:
-    """Open a private matter by its own code, or all your present ones by a window code.
+    """Let this session open your private cases, if you share a phone number.
 
-    The answer does not tell whether you have any.
+    A case's own code opens that case. A code from the service window opens all that you have so far. The
+    answer does not tell whether you have any.
     """
     if principal().shares_number:
         app_services().sessions.add_private_cases(caller().session, _find_opened_cases(body["code"]))
@@ -54,7 +58,8 @@ def open_private_matters(body: dict[str, Any]) -> Response:
 def _find_opened_cases(code: str) -> list[UUID]:
     """Return the caller's cases that a code unlocks: one for a case's code, and all for a window code.
 
-    The cases that are withheld so far come last, since a session keeps only the last ids. Raises: Invalid.
+    A session remembers only the last ids of a long list, so the cases that it cannot open yet come last.
+    Raises: Invalid.
     """
     own = [each.case_id for each in reversed(fetch_reports(require_account_id(principal())))]
     codes, last_sign_out = app_services().case_codes, caller().session.last_sign_out

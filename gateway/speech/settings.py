@@ -45,7 +45,10 @@ def read_speech_settings(settings: GatewaySettings) -> SpeechSettings | None:
 
 
 def _find_endpoint(url: str) -> str:
-    """Complete a host or a base address that ends in `/v1`. Any other address is the endpoint itself."""
+    """Return the URL for transcriptions, given the configured one.
+
+    A bare host, or an address that ends in `/v1`, gets the standard path. Any other is used as it is.
+    """
     base = url.rstrip("/")
     if urlsplit(base).path and not base.endswith("/v1"):
         return url

@@ -178,10 +178,12 @@ def _run_import(
 
 
 def _pop_batch(rows: deque[int], independent: set[int]) -> list[int]:
-    """Remove and return the next row or, if it is independent, a run of independent rows."""
-    batch = [rows.popleft()]
-    while rows and len(batch) < _TICKETS_AT_ONCE and independent.issuperset((batch[0], rows[0])):
-        batch.append(rows.popleft())
+    """Remove and return the rows to send next: several consecutive `independent` ones, or any other alone."""
+    first = rows.popleft()
+    batch = [first]
+    if first in independent:
+        while rows and rows[0] in independent and len(batch) < _TICKETS_AT_ONCE:
+            batch.append(rows.popleft())
     return batch
 
 
@@ -255,6 +257,7 @@ def _import_entries(
 def _build_import(
     entry: Entry, placing: Placing, command_id: UUID, caller: UUID | None
 ) -> ImportTicket | RaiseTicketDanger:
+    """Return the command that imports a row as a ticket or, if the row has a danger, raises that."""
     ticket, planned, danger = entry
     place = placing.place(ticket)
     command = ImportTicket(
@@ -279,11 +282,12 @@ def _build_import(
     )
     if danger is None:
         return command
+    owns_number = planned.owner == ticket.row
     return RaiseTicketDanger(
         command_id=command_id,
         row=command,
-        passages=danger.index_passages(owns_number=planned.owner == ticket.row),
-        owns_number=planned.owner == ticket.row,
+        passages=danger.index_passages(owns_number=owns_number),
+        owns_number=owns_number,
         fingerprint=danger.fingerprint,
     )
 
@@ -308,20 +312,23 @@ def _note_callers(
     invalid. It is added to `faults` but does not stop the import: cities often mask the number, and the
     ticket must still be handled.
     """
-    noting, callers = {}, {}
-    for each in (each for each in tickets if each.phone is not None):
+    callers = {}
+    to_send = {}
+    for each in tickets:
+        if each.phone is None:
+            continue
         new_id = derived_id(command_ids[each.row], "caller")
-        noting[each.row] = NoteCaller(command_id=new_id, caller_id=new_id, phone=each.phone, name=each.name)
-    while noting:
-        outcomes = send_commands(list(noting.values()), timeout_s=_BATCH_TIMEOUT_S)
-        sent, noting = noting, {}
+        to_send[each.row] = NoteCaller(command_id=new_id, caller_id=new_id, phone=each.phone, name=each.name)
+    while to_send:
+        outcomes = send_commands(list(to_send.values()), timeout_s=_BATCH_TIMEOUT_S)
+        sent, to_send = to_send, {}
         for (row, command), outcome in zip(sent.items(), outcomes, strict=True):
             if not isinstance(outcome, RemoteRefusal):
                 callers[row] = outcome.caller
             elif outcome.code != "invalid":
                 raise outcome
             elif command.name is not None:
-                noting[row] = msgspec.structs.replace(command, name=None)
+                to_send[row] = msgspec.structs.replace(command, name=None)
             else:
                 faults.append(SheetFault(row=row, cause=SheetCause.PHONE))
     return callers

@@ -75,21 +75,26 @@ class _FaultyRowError(Exception):
         self.cause, self.value = cause, value[:_MAX_NUMBER_LENGTH]
 
 
-def read_history(lines: Iterable[Line], find: _Finder) -> tuple[list[HistoricalCase], list[SheetFault]]:
+def read_history(
+    lines: Iterable[Line], community_of: _Finder
+) -> tuple[list[HistoricalCase], list[SheetFault]]:
     """Return the historical cases, and the faults of the other lines, such as a repeated number."""
     found = dict[str, HistoricalCase]()
     faults = []
     for line in lines:
         try:
             key = _read_key(line, found)
-            found[key] = _read_historical_case(line, find)
+            found[key] = _read_historical_case(line, community_of)
         except _FaultyRowError as fault:
             faults.append(SheetFault(row=line.number, cause=fault.cause, value=fault.value))
     return list(found.values()), faults
 
 
 def _read_key(line: Line, seen: Container[str]) -> str:
-    """Return a row's normalised ticket number. Raises: _FaultyRowError, also if that is among the `seen`."""
+    """Return a row's normalised ticket number.
+
+    Raises: _FaultyRowError if the number is unusable or already `seen`, or if duplicate columns disagree.
+    """
     number = _read_number(line)
     if (key := normalise_ticket_number(number)) in seen:
         raise _FaultyRowError(SheetCause.REPEATED, number)
@@ -172,6 +177,7 @@ def _read_historical_case(line: Line, community_of: _Finder) -> HistoricalCase:
         raise _FaultyRowError(SheetCause.SURPLUS)
     address = _read_short_text(line, "address", MAX_PLACE_LENGTH)
     category = _read_short_text(line, "category", MAX_PLACE_LENGTH)
+    is_whistleblowing = "检举" in category or "纪检" in category
     return HistoricalCase(
         number=_read_number(line),
         text=_read_text(line),
@@ -182,7 +188,7 @@ def _read_historical_case(line: Line, community_of: _Finder) -> HistoricalCase:
         result=_read_short_text(line, "result", MAX_TEXT_LENGTH),
         reported_on=_read_day(line, "reported"),
         closed_on=_read_day(line, "closed"),
-        confidential="confidential" in line.cells or "检举" in category or "纪检" in category,
+        confidential="confidential" in line.cells or is_whistleblowing,
     )
 
 

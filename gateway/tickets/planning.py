@@ -38,24 +38,33 @@ class PlannedSheet(NamedTuple):
 
 
 def fetch_plan(sheet: Sheet, *, with_dangers: bool) -> PlannedSheet:
-    """Return a sheet with the plan for all its rows."""
+    """Read a sheet's rows, and ask intake what an import has to do with each.
+
+    First intake finds each row's case, which shows the tickets that the city has sent back. Then, if
+    `with_dangers`, all cells are searched for dangers. Last, intake gets an outline of every row, and makes
+    the plan.
+    """
     sheet = _resolve_deadlines(sheet)
     lines, returns = {}, {}
-    read = {line.number: return_marks.read(line, sheet) for line in sheet.lines}
-    matches = _match({row: words for row, (words, _) in read.items()})
+    readings = {line.number: return_marks.read(line, sheet) for line in sheet.lines}
+    matches = _match({row: words for row, (words, _) in readings.items()})
     for line in sheet.lines:
-        words, found = read[line.number]
+        words, return_row = readings[line.number]
         lines[line.number] = line
         if matches[line.number].has_suffix:
-            lines[line.number], returns[line.number] = return_marks.move_suffix(line, words, found)
+            lines[line.number], returns[line.number] = return_marks.move_suffix(line, words, return_row)
         elif words.is_marked:
-            returns[line.number] = found
+            returns[line.number] = return_row
     urgent = dangers.find(sheet._replace(lines=list(lines.values())), matches) if with_dangers else {}
-    texts = (each.ticket for each in urgent.values())
+    urgent_tickets = (each.ticket for each in urgent.values())
     # Match these rows again, since a danger from another cell is added to the ticket's text.
-    widened = _match({each.row: asks.RowWords(number=each.number, text=each.text) for each in texts})
+    rematched = _match(
+        {each.row: asks.RowWords(number=each.number, text=each.text) for each in urgent_tickets}
+    )
     tickets, outlines = {}, []
-    for row, line in sorted((lines | {row: each.line for row, each in urgent.items()}).items()):
+    # A danger may be in a row that is otherwise not read.
+    all_lines = lines | {row: each.line for row, each in urgent.items()}
+    for row, line in sorted(all_lines.items()):
         danger = urgent.get(row)
         ticket, faults = (danger.ticket, []) if danger else parsing.read_ticket(line)
         tickets[row] = ticket
@@ -68,7 +77,7 @@ def fetch_plan(sheet: Sheet, *, with_dangers: bool) -> PlannedSheet:
             is_return=row in returns,
             confidential=ticket.confidential,
             quoted=tuple(return_marks.list_quoted(line, ticket.number)),
-            with_danger=widened.get(row),
+            with_danger=rematched.get(row),
             own_digests=tuple(danger.index_passages(owns_number=True)) if danger else (),
             stray_digests=tuple(danger.index_passages(owns_number=False)) if danger else (),
         )
@@ -80,28 +89,31 @@ def fetch_plan(sheet: Sheet, *, with_dangers: bool) -> PlannedSheet:
 
 
 def fetch_changes(planned: PlannedSheet, rows: Iterable[int], key: UUID) -> list[asks.TicketChange]:
-    """Ask intake what these rows would change in their tickets' cases.
-
-    A row counts as a new ticket if its ticket number has no case, or belongs to another ticket's case.
-    """
-    contents = (
-        asks.RowContent(
-            row=each.row,
-            number=each.number,
-            title=each.title,
-            text=each.text,
-            plain_text=parsing.read_ticket(danger.line)[0].text if danger else None,
-            address=each.address,
-            due_at=each.due_at,
-            confidential=each.confidential,
-            urgency=each.urgency,
-            sent_back=planned.returns.get(each.row),
-            is_new=each.number in planned.plan.renumbered,
-        )
-        for each, danger in ((planned.tickets[row], planned.dangers.get(row)) for row in rows)
-    )
+    """Ask intake what these rows would change in their tickets' cases. `key` determines the commands' ids."""
+    contents = (_build_content(planned, row) for row in rows)
     parts = batched(contents, _COMPARED_AT_ONCE, strict=False)
     return [each for part in parts for each in send_query(asks.PlanChanges(key=key, rows=part))]
+
+
+def _build_content(planned: PlannedSheet, row: int) -> asks.RowContent:
+    ticket = planned.tickets[row]
+    plain_text = None
+    if danger := planned.dangers.get(row):
+        without_dangers, _ = parsing.read_ticket(danger.line)
+        plain_text = without_dangers.text
+    return asks.RowContent(
+        row=ticket.row,
+        number=ticket.number,
+        title=ticket.title,
+        text=ticket.text,
+        plain_text=plain_text,
+        address=ticket.address,
+        due_at=ticket.due_at,
+        confidential=ticket.confidential,
+        urgency=ticket.urgency,
+        sent_back=planned.returns.get(ticket.row),
+        is_new=ticket.number in planned.plan.renumbered,
+    )
 
 
 def _match(rows: Mapping[int, asks.RowWords]) -> dict[int, asks.RowMatch]:

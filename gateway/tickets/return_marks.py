@@ -56,7 +56,11 @@ def _read_status(line: Line, sheet: Sheet) -> str:
 
 
 def _shares_reason_column(sheet: Sheet) -> bool:
-    """Return whether ordinary tickets also fill the column of reasons, so that it does not mark a return."""
+    """Return whether ordinary tickets also fill the column of return reasons, so that it proves no return.
+
+    They do not if its heading speaks of returns. They do if the sheet has other columns that can mark a
+    return, or if the heading is one for the city's instructions.
+    """
     heading = compact(sheet.columns["return_reason"])
     if _IS_AGAIN.search(heading) or _IS_BACK.search(heading) or "return" in heading.lower():
         return False
@@ -94,10 +98,10 @@ def read(line: Line, sheet: Sheet) -> tuple[RowWords, ReturnRow]:
 
 
 def move_suffix(line: Line, words: RowWords, found: ReturnRow) -> tuple[Line, ReturnRow]:
-    """Move the suffix of a returned ticket's number from its line to its return.
+    """Split a number such as `123-重办` between a line and the details of its return.
 
-    The line gets the ticket number without the suffix. The return gets the full number as one more mark,
-    which tells it from other returns of the ticket.
+    The line gets `123`, under which the case is known. The return gets a hash of the full number as one more
+    of its `marks`, by which intake tells it from other returns of the ticket.
     """
     marks = (*found.notice.marks, _mark("number:", words.number.upper()))
     notice = replace(found.notice, marks=marks, is_explicit=found.notice.is_explicit or words.names_return)
@@ -141,5 +145,6 @@ def list_quoted(line: Line, number: str) -> list[str]:
         " ".join(line.text(each) or "" for each in ("title", "text", "remarks", "return_reason"))
     )
     in_words = (each for each in _NUMBER.findall(words) if len(each) >= _MIN_QUOTED)
-    stated = _NUMBER.findall(to_half_width(line.text("earlier") or ""))
-    return [*([suffix["base"]] if suffix else []), *stated, *in_words][:_MAX_QUOTES]
+    in_own_column = _NUMBER.findall(to_half_width(line.text("earlier") or ""))
+    without_suffix = [suffix["base"]] if suffix else []
+    return [*without_suffix, *in_own_column, *in_words][:_MAX_QUOTES]

@@ -140,7 +140,10 @@ def write_list(results: Mapping[str, Sequence[str]]) -> bytes:
 
 
 def _to_value(cell: Cell | None) -> str | int:
-    """Return a cell as a number if the city's file had one there, and otherwise as text."""
+    """Return a cell as a number if the city's file had one there, and otherwise as text.
+
+    A long number, or one with a leading zero, stays text, since a spreadsheet would drop digits of it.
+    """
     if cell is None:
         return ""
     text = cell.text

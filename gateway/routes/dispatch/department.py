@@ -120,7 +120,7 @@ def get_order(order_id: UUID) -> Response:
 def order_media(order_id: UUID, media_id: UUID) -> Response:
     """Return a file of one of your orders: of its case, or of its result."""
     order = fetch_own_order(order_id)
-    held = next((each for each in evidence.list_of_results(order) if each.media_id == media_id), None)
+    held = next((each for each in evidence.list_result_files(order) if each.media_id == media_id), None)
     held = held or evidence.find_in_case(order.case_id, media_id)
     if held is None:
         raise NotFound

@@ -28,7 +28,10 @@ _RESULT_ID = "0198a0c4-6d1e-7c55-9b0e-3f6f2f6c8a11"
 
 
 def _add_communities(terms: drafts.PassingTerms) -> drafts.PassingTerms:
-    """Add today's communities of the street, since dispatch does not know the tree."""
+    """Fill in the street's current communities, and reduce `vacant` to those among them.
+
+    The gateway does this because dispatch does not know which communities lie in a street.
+    """
     places = send_query(ListPlaces(tier=Tier.COMMUNITY))
     own = tuple(each.code for each in places if each.parent in terms.streets)
     return replace(terms, communities=own, vacant=tuple(each for each in own if each in terms.vacant))
@@ -49,9 +52,10 @@ routes.query(
     example={"community": "c12", "text": "请联系农户清运, 并电话告知上报人。"},
 )
 def pass_down_order(body: dict[str, Any], order_id: UUID) -> Response:
-    """转派: give the work on your street's order to one of its communities, and sign for it if necessary.
+    """转派: pass the work on your street office's order down to one of the street's communities.
 
-    The street keeps the order and its limit. Without a community, it takes the work back.
+    An order that is not signed for yet is signed for in the same step. The street office stays responsible,
+    and its time limit does not change. Leave out `community` to take the work back.
     """
     command = command_id(principal().subject)
     if (community := body.get("community")) is not None:

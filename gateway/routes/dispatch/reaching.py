@@ -66,11 +66,13 @@ def _list_units_at_work(order: OrderView) -> tuple[str, ...]:
     That is the caller's department or, if the order was passed down, their community and then the street
     office. Raises: NotInHand unless the order is signed and that department's part is unfinished.
     """
-    passed = (order.passing.community,) if order.passing and principal().working_community else ()
-    own = order.department if passed else principal().department_at(order.community)
+    passed_to = (order.passing.community,) if order.passing and principal().working_community else ()
+    department = order.department if passed_to else principal().department_at(order.community)
     at_work = [
-        each.department for each in order.parts if each.department == own and each.state == PartState.OPEN
+        each.department
+        for each in order.parts
+        if each.department == department and each.state == PartState.OPEN
     ]
     if order.state not in _SIGNED or not at_work:
         raise NotInHand
-    return (*passed, *at_work)
+    return (*passed_to, *at_work)

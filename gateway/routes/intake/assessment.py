@@ -31,7 +31,8 @@ def _add_bulletin(command: Mapping[str, Any]) -> dict[str, Any]:
     return {"bulletin": fetch_bulletin(month, add_months(month, 1))}
 
 
-def _name_inspectors(found: Bulletin) -> Bulletin:
+def _add_freeze_names(found: Bulletin) -> Bulletin:
+    """Add the name of whoever froze or unfroze the month to each step of that history."""
     names = fetch_display_names({each.by for each in found.freezes})
     return replace(found, freezes=tuple(replace(each, by_name=names.get(each.by)) for each in found.freezes))
 
@@ -42,7 +43,7 @@ routes.query(
     DISTRICT,
     without=("place_names",),
     work_out=_add_place_names,
-    finish=_name_inspectors,
+    finish=_add_freeze_names,
     problems=("invalid",),
     timeout_s=YEAR_TIMEOUT_S,
 )

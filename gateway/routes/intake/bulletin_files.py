@@ -86,7 +86,10 @@ def bulletin_template_file() -> Response:
     problems=("unfit_template", "unsupported_media_type"),
 )
 def replace_bulletin_template(form: dict[str, Any]) -> Response:  # noqa: ARG001 - it has nothing but the file
-    """Replace the template with the part `file`, a .docx of at most 2 MB, if it passes a trial."""
+    """Replace the bulletin's template with the form's part `file`, a .docx of at most 2 MB.
+
+    It is first filled with sample bulletins, and refused with `unfit_template` if that fails.
+    """
     content = get_only_file(request).stream.read(MAX_TEMPLATE_BYTES + 1)
     try_template(content)
     app_services().templates.add(content, account_id=principal().subject, at=system_time())
@@ -101,14 +104,15 @@ def restore_bulletin_template() -> Response:
 
 
 def _name_file(bulletin: Bulletin, kind: str) -> tuple[str, str]:
+    """Return the ASCII name and the Chinese name of a download, without an extension."""
     period = format_period(bulletin.since, bulletin.until)
     return f"bulletin-{bulletin.since}", f"{period}群众诉求办理情况{kind}"
 
 
-def _answer_with_file(content: bytes, ending: str, plain_name: str, name: str) -> Response:
-    response = Response(content, content_type=_TYPES[ending])
+def _answer_with_file(content: bytes, extension: str, ascii_name: str, name: str) -> Response:
+    response = Response(content, content_type=_TYPES[extension])
     response.headers["Cache-Control"] = "private, no-store"
     response.headers["Content-Disposition"] = (
-        f"attachment; filename=\"{plain_name}.{ending}\"; filename*=UTF-8''{quote(name)}.{ending}"
+        f"attachment; filename=\"{ascii_name}.{extension}\"; filename*=UTF-8''{quote(name)}.{extension}"
     )
     return response

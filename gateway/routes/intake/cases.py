@@ -55,6 +55,10 @@ def _check_grid(body: dict[str, Any]) -> None:
 
 
 def _prepare_report(report: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the fields that the gateway adds to a report: its place, and whether a guest is over the limit.
+
+    It also arranges that a limited session, as on a shared phone, may open the new case.
+    """
     record_report(report)
     return check_report_allowance() | locate_and_check_report(report)
 

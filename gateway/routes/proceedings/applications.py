@@ -18,7 +18,7 @@ from gateway.app_services import principal, send_query
 from gateway.auth.access import CLERK, OPERATOR, PUBLIC, only
 from gateway.routes.common import STEP, WORDS
 from gateway.routes.locating import locate_report
-from gateway.routes.proceedings.persons import name_persons
+from gateway.routes.proceedings.persons import check_and_keep_persons
 from gateway.routing.private_cases import record_report
 from gateway.routing.routes import Routes
 
@@ -33,7 +33,7 @@ def _locate_applicant(application: Mapping[str, Any]) -> dict[str, Any]:
     caller = principal()
     has_place = application.get("household") or application.get("grid")
     if not caller.has(Role.RESIDENT) or (caller.has(Role.CLERK) and has_place):
-        name_persons([application["applicant"]])
+        check_and_keep_persons([application["applicant"]])
         return locate_report(application)
     if not caller.is_proven:
         raise Forbidden("to apply, sign in as a registered resident, or go to the service centre")

@@ -20,7 +20,7 @@ from gateway.http.responses import answer
 from gateway.routes.common import CASE, STEP, WORDS
 from gateway.routes.intake.notes import list_colleagues
 from gateway.routes.locating import locate_report
-from gateway.routes.proceedings.persons import name_persons
+from gateway.routes.proceedings.persons import check_and_keep_persons
 from gateway.routing.routes import Routes
 from gateway.schemas.derived import body_of
 
@@ -35,7 +35,7 @@ def _look_up_place_and_parties(dispute: Mapping[str, Any]) -> dict[str, Any]:
     If the parties cannot be checked, a dispute with violence or a danger is recorded without them.
     """
     try:
-        name_persons(dispute["parties"])
+        check_and_keep_persons(dispute["parties"])
     except RemoteRefusal, ServiceUnavailable, NoAnswer:
         if not (dispute["violence"] or find_dangers((dispute["text"], dispute["terms"]))):
             raise
@@ -103,7 +103,7 @@ def open_mediation(body: dict[str, Any], case_id: UUID) -> Response:
     )
     known = {each.person_id for each in send_query(GetProceeding(case_id=case_id)).proceeding.persons}
     named = {*(each.person_id for each in command.parties), *filter(None, [command.lay_mediator_id])}
-    name_persons(named - known)
+    check_and_keep_persons(named - known)
     return answer(send_command(command))
 
 

@@ -18,7 +18,7 @@ from gateway.routing.routes import Routes
 routes = Routes("case_persons", "The persons of an application, a dispute or a petition.")
 
 
-def name_persons(person_ids: Collection[UUID]) -> None:
+def check_and_keep_persons(person_ids: Collection[UUID]) -> None:
     """Check that staff may name these persons in a case, and ask registry not to remove them.
 
     Raises: `not_found`, `conflict`.

@@ -133,6 +133,7 @@ def _escalate_danger_in_note(message: AnswerCanvass) -> AnswerCanvass:
     is_roll_call = send_query(DraftCanvassCase(given=message)).danger
     if not is_roll_call:
         return message
+    # `failed` lists questions by their index, and a roll call asks only one.
     return replace(message, result=CanvassResult.FAILED, failed=(0,), needs_supplies=UNSET)
 
 
