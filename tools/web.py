@@ -74,7 +74,10 @@ def _find_differing_files(built: Path, committed: Path) -> Iterator[str]:
 
 
 def _read_contents(build: Path) -> dict[str, bytes]:
-    """Return a build's files by name, without the build's hash: any change would rename them all."""
+    """Return the contents of a build's files, by path.
+
+    The hash in `assets/HASH/` is replaced by `*`. Otherwise one change would make every file differ.
+    """
     files = (file for file in build.rglob("*") if file.is_file())
     return {
         re.sub(r"^assets/\w+/", "assets/*/", str(file.relative_to(build))): file.read_bytes()

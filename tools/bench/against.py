@@ -29,8 +29,7 @@ from tools.bench.participants import DEPARTMENT, Participants, sign_in_participa
 
 FOLDER = REPOSITORY / "var" / "bench-against"
 WARM_UP = 150
-# With one at a time, for each of four turns.
-_ALONE = 15
+_CASES_PER_IDLE_TURN = 15
 # This one, the other, the other, this one: what drifts steadily affects both alike.
 ORDER = (("this", "other"), ("other", "this"))
 
@@ -49,7 +48,7 @@ SHORT = Plan(in_flight=(64,), pairs=6, loops=150)
 
 
 class Pair(msgspec.Struct, frozen=True, kw_only=True):
-    """Two consecutive turns, one on each checkout."""
+    """Two consecutive measurements of the same load, one on each checkout."""
 
     this: Figures
     other: Figures
@@ -74,15 +73,26 @@ class Comparison(msgspec.Struct, frozen=True, kw_only=True):
     speed_ratio: float
 
 
-class Waits(msgspec.Struct, frozen=True, kw_only=True):
-    """The median and 95th percentile of a latency in milliseconds, on this checkout and on the other."""
+class Percentiles(NamedTuple):
+    """The median and the 95th percentile of a latency."""
 
-    this: tuple[float, float]
-    other: tuple[float, float]
+    p50_ms: float
+    p95_ms: float
+
+
+class Waits(msgspec.Struct, frozen=True, kw_only=True):
+    """One latency, on this checkout and on the other."""
+
+    this: Percentiles
+    other: Percentiles
 
 
 class ComparisonReport(msgspec.Struct, frozen=True, kw_only=True):
-    """All comparisons, and the latencies in an idle cell."""
+    """The comparisons under load, and two latencies in an idle cell.
+
+    `reported` is how long the request of a report takes. `answered` is the time from a department's
+    completion of an order until the case is shown as answered.
+    """
 
     reported: Waits
     answered: Waits
@@ -123,7 +133,7 @@ class Runner:
 
 
 def compare(revision: str, plan: Plan) -> ComparisonReport:
-    """Measure both sides in turn. Raises: OperatorError."""
+    """Measure this checkout and that of `revision` in turn, idle and under load. Raises: OperatorError."""
     sides = list_sides(revision)
     with run_side(sides["this"]) as here, run_side(sides["other"]) as there:
         runners = {"this": Runner(here), "other": Runner(there)}
@@ -133,33 +143,38 @@ def compare(revision: str, plan: Plan) -> ComparisonReport:
 
 
 def list_sides(revision: str | None) -> dict[str, Side]:
-    """Return this checkout, and one of the revision if that is given. Raises: OperatorError."""
+    """Return this checkout as `this`, and a checkout of `revision`, if given, as `other`.
+
+    Raises: OperatorError.
+    """
     other = {"other": Side(_ensure_checkout(revision), FOLDER / "other")} if revision else {}
     return {"this": Side(REPOSITORY, FOLDER / "this"), **other}
 
 
 def _measure_idle_latencies(runners: dict[str, Runner]) -> tuple[Waits, Waits]:
-    """Return the latency of a report, and the time from a case's result to its answer."""
+    """Return the latencies `reported` and `answered` of a `ComparisonReport`, from four turns a side."""
     found: dict[str, list[alone.Waits]] = {name: [] for name in runners}
     for order in (*ORDER, *ORDER):
         for name in order:
-            found[name].append(runners[name].run_alone(_ALONE))
+            found[name].append(runners[name].run_alone(_CASES_PER_IDLE_TURN))
     reported = {name: [ms for each in turns for ms in each.reported] for name, turns in found.items()}
     answered = {name: [ms for each in turns for ms in each.answered] for name, turns in found.items()}
     return _summarise_waits(reported), _summarise_waits(answered)
 
 
-def _summarise_waits(found: dict[str, list[float]]) -> Waits:
+def _summarise_waits(ms_by_side: dict[str, list[float]]) -> Waits:
     return Waits(
-        **{name: (_compute_percentile(0.5, ms), _compute_percentile(0.95, ms)) for name, ms in found.items()}
+        this=_compute_percentiles(ms_by_side["this"]), other=_compute_percentiles(ms_by_side["other"])
     )
 
 
-def _compute_percentile(part: float, found: list[float]) -> float:
-    return sorted(found)[int(len(found) * part)]
+def _compute_percentiles(waits_ms: list[float]) -> Percentiles:
+    ordered = sorted(waits_ms)
+    return Percentiles(p50_ms=ordered[int(len(ordered) * 0.5)], p95_ms=ordered[int(len(ordered) * 0.95)])
 
 
 def _compare_at_concurrency(runners: dict[str, Runner], in_flight: int, plan: Plan) -> Comparison:
+    """Warm both cells up, then measure them in alternating order with `in_flight` cases open at a time."""
     for each in runners.values():
         each.run(WARM_UP, in_flight)
     pairs = [

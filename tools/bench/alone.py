@@ -18,7 +18,11 @@ _LOOK_EVERY_S = 0.005
 
 
 class Waits(msgspec.Struct, frozen=True, kw_only=True):
-    """Two latencies per case, in milliseconds: of the report, and from the result to the answer."""
+    """Two latencies for each case, in milliseconds.
+
+    `reported` is how long the request of its report took. `answered` is the time from the department's
+    completion of its order until the case was shown as answered.
+    """
 
     reported: tuple[float, ...]
     answered: tuple[float, ...]

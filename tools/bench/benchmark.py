@@ -8,7 +8,12 @@ from ops.runtime.display import Display
 
 
 class Options(NamedTuple):
-    """The options of `./qiaotou bench`. Without a size, a benchmark uses the manual's."""
+    """The options of `./qiaotou bench`.
+
+    `against` is a Git revision to compare with, and `smoke` asks for a short run. Without `cases` or
+    `persons`, a benchmark uses the size that the manual states. `cells` are folders of cells to use instead
+    of a new one.
+    """
 
     display: Display
     against: str | None = None
@@ -53,7 +58,7 @@ def print_latencies(display: Display, title: str, latencies: Iterable[Latency]) 
 
 
 def print_by_process(display: Display, title: str, columns: Mapping[str, Mapping[str, float]]) -> None:
-    """Print columns that each have a figure for every process."""
+    """Print a table with a row for each process; `columns` has the figures by heading, then by process."""
     names = dict.fromkeys(name for column in columns.values() for name in column)
     rows = [(name, *(f"{column.get(name, 0):.1f}" for column in columns.values())) for name in names]
     display.table(title, ("process", *columns), rows)

@@ -42,7 +42,8 @@ class LoadClient(Client):
             content += _receive_chunk(sock)
         if _CLOSE.search(head):
             self.close()
-        return int(head.split(maxsplit=2)[1]), content
+        status = int(head.split(maxsplit=2)[1])
+        return status, content
 
 
 def _receive_chunk(sock: socket.socket) -> bytes:

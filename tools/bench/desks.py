@@ -54,7 +54,7 @@ def fill(
     calendar = Calendar.of(data.years)
     reports = iter(Reports(number, data, until=until))
     if residents is not None:
-        reports = (residents.name_in(case, random) for case in reports)
+        reports = (residents.link_to_resident(case, random) for case in reports)
     with (
         _open_empty_database(url_of("intake"), "intake", _INTAKE) as intake,
         _open_empty_database(url_of("dispatch"), "dispatch", _DISPATCH) as dispatch,
@@ -82,7 +82,7 @@ def fill(
 
 @contextmanager
 def _open_empty_database(url: str, service: str, tables: str) -> Iterator[Database]:
-    """Yield a service's database without cases; update PostgreSQL's statistics afterwards."""
+    """Empty these tables of a service, and yield its database; update PostgreSQL's statistics afterwards."""
     database = Database(url, source=service, timeout_s=_TIMEOUT_S)
     with closing(database), database.autocommitting() as connection:
         connection.execute(sa.text(f"TRUNCATE {tables} CASCADE"))

@@ -123,15 +123,15 @@ def run(options: Options) -> Iterator[Row]:
 
 
 def run_bulletin(options: Options) -> Iterator[Row]:
-    """Read the last month's facts, and write its Word file."""
+    """Time the bulletin of a generated year's last month: reading its facts, and writing its Word file."""
     cases = options.cases or BULLETIN_CASES
-    month = GetBulletin(since=add_months(BEGIN, 11), until=add_months(BEGIN, 12))
+    last_month = GetBulletin(since=add_months(BEGIN, 11), until=add_months(BEGIN, 12))
     with (
         _run_filled_cell(options.display, cases) as url,
         closing(Database(url, source="intake", pool_size=1)) as database,
     ):
         began = time.perf_counter()
-        found = get_bulletin(database, _INSPECTOR, month)
+        found = get_bulletin(database, _INSPECTOR, last_month)
         write_document(found, BUILT_IN.read_bytes())
         seconds = time.perf_counter() - began
     assert found.estates and found.problems and found.overdue.rows, "no section may be left out"  # noqa: PT018
@@ -141,7 +141,7 @@ def run_bulletin(options: Options) -> Iterator[Row]:
 
 @contextmanager
 def _run_filled_cell(display: Display, cases: int) -> Iterator[str]:
-    """Yield the URL of intake's database."""
+    """Run a new cell with this many generated cases, and yield the URL of intake's database."""
     with run_new_cell("figures", display) as cell:
         url = Servers(cell).databases.url("intake")
         with display.stage(f"{cases:,} cases are written"):
@@ -169,7 +169,7 @@ def load(url: str, cases: int) -> None:
 
 
 def _list_summing_statements() -> list[str]:
-    """Return the statements that fill the empty tables of sums from the tallies of the cases."""
+    """Return the SQL that adds up the cases' counters by day for each scope, and then the days by month."""
     names = {"counters": ", ".join(COUNTERS), "sums": ", ".join(f"sum({name})" for name in COUNTERS)}
     days = [_SUMS.format(scope=scope.value, group=group, **names) for scope, group in _GROUPS.items()]
     return [*days, _MONTHS.format(**names)]
@@ -208,6 +208,7 @@ def _query_ranking(database: Database, _: Random, period: Any) -> None:
 
 
 def _query_figure_cases(database: Database, random: Random, period: Any) -> None:
+    """Fetch the first page of the cases behind a random figure of a random community."""
     place: Any = {"scope": "community", "group": f"c{random.randint(1, 38):02}"}
     query = GetTablePage(figure=random.choice(list(Figure)), **place, **period)
     get_table_page(database, _INSPECTOR, query)

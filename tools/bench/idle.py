@@ -40,7 +40,10 @@ def run(options: Options) -> Iterator[Row]:
 
 
 def _measure(cells: Mapping[str, dict[str, int]]) -> tuple[dict[str, ByProcess], dict[str, ByProcess]]:
-    """Return each cell's CPU milliseconds a second, and its megabytes."""
+    """Return the CPU milliseconds a second and the megabytes, each by cell and then by process.
+
+    `cells` has each cell's pids. The supervisor's own figure is what remains of `all` without the others.
+    """
     # A cell works for about a minute after its start.
     time.sleep(_AT_REST_AFTER_S)
     before = {cell: cpu.measure_seconds(pids) for cell, pids in cells.items()}
@@ -56,7 +59,7 @@ def _measure(cells: Mapping[str, dict[str, int]]) -> tuple[dict[str, ByProcess],
 
 
 def _list_pids(cell: Cell) -> dict[str, int]:
-    """Return the cell's processes, and as `all` their parent."""
+    """Return the pids of a cell by name. `all` is the supervisor, whose children are all the others."""
     pids = {name: each.pid for name, each in Supervisor(cell).processes().items() if each.pid}
     return pids | {_ALL: psutil.Process(pids["gateway"]).ppid()}
 

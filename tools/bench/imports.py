@@ -32,7 +32,7 @@ _JOBS = "/api/v1/people/import-jobs"
 _LOOK_S, _BETWEEN_SIGN_INS_S = 0.25, 0.5
 _WARM_UP = 100
 # The processes that read and store the file.
-_WORKING = ("registry", "postgres")
+_IMPORTING_PROCESSES = ("registry", "postgres")
 
 
 class Import(msgspec.Struct, frozen=True, kw_only=True):
@@ -47,7 +47,10 @@ class Import(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class RosterFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """A short and a long roster on their own, and another one during which somebody signs in."""
+    """The imports of a short and a long roster, and of a third one during which somebody keeps signing in.
+
+    `undo_s` is how long it took to undo the long one.
+    """
 
     short: Import
     long: Import
@@ -70,8 +73,12 @@ class RosterFigures(msgspec.Struct, frozen=True, kw_only=True):
         """Whether the import is quick and linear, lets people sign in, and is quickly undone."""
         imports = (self.short, self.long, self.with_sign_ins)
         is_quick = all(each.seconds <= GOAL_S for each in imports if each.persons <= PERSONS)
-        is_quick = is_quick and self.undo_ratio <= GOAL_UNDO_RATIO
-        return is_quick and self.growth <= GOAL_GROWTH and self.slowest_sign_in_s < GOAL_SIGN_IN_S
+        return (
+            is_quick
+            and self.undo_ratio <= GOAL_UNDO_RATIO
+            and self.growth <= GOAL_GROWTH
+            and self.slowest_sign_in_s < GOAL_SIGN_IN_S
+        )
 
 
 def measure(cell: Cell, persons: int) -> RosterFigures:
@@ -125,8 +132,11 @@ def _time_slowest_sign_in(cell: Cell, done: Event) -> float:
 
 
 def _import(cell: Cell, persons: int, *, first: int) -> Import:
+    """Check and import a roster of persons numbered from `first`, in files of at most `MAX_ROWS` rows."""
     pids = {
-        each.name: each.pid for each in list_components(cell) if each.pid and each.name.startswith(_WORKING)
+        each.name: each.pid
+        for each in list_components(cell)
+        if each.pid and each.name.startswith(_IMPORTING_PROCESSES)
     }
     with _open_client(cell) as client:
         client.token = _sign_in(client, OPERATOR)
@@ -162,12 +172,14 @@ def _undo(cell: Cell, done: Import) -> float:
 
 
 def _fetch_undo(client: Client, import_id: str) -> Any:
-    # Asking for the one import would work out its preview each time.
+    """Return the latest attempt to undo an import."""
+    # The list is cheaper: a request for one import would compute its preview each time.
     (found,) = (each for each in client.get(_JOBS)["items"] if each["import_id"] == import_id)
     return found["undos"][-1]
 
 
 def _fetch_grids(client: Client) -> Sequence[tuple[str, str]]:
+    """Return every grid as a pair of names: its community's and its own."""
     communities, grids = (
         client.get(f"/api/v1/reference/places?tier={tier}")["items"] for tier in ("community", "grid")
     )
@@ -176,6 +188,10 @@ def _fetch_grids(client: Client) -> Sequence[tuple[str, str]]:
 
 
 def _run_job(client: Client, content: bytes, persons: int, *, dry_run: str) -> str:
+    """Upload a roster, wait for its job, and return the job's id.
+
+    Raises: OperatorError unless all persons are new, with a new home for every two of them.
+    """
     job = client.upload(_JOBS, "roster.csv", content, kind="persons", dry_run=dry_run)
     while (view := client.get(f"{_JOBS}/{job['import_id']}"))["state"] in {"queued", "checking", "writing"}:
         time.sleep(_LOOK_S)

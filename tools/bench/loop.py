@@ -30,7 +30,11 @@ class Tally:
 
 
 class Loops:
-    """Runs `total` closed loops, `in_flight` at a time."""
+    """Takes `total` cases from report to archive, `in_flight` at a time.
+
+    Each step is a task that a pool of threads runs. `retry_for_s` is for runs with faults: requests are
+    retried for that long, and the department repeats its replies.
+    """
 
     def __init__(
         self,
@@ -50,7 +54,7 @@ class Loops:
         self._slots = threading.Semaphore(in_flight)
         self._tasks: SimpleQueue[Callable[[Client], None]] = SimpleQueue()
         self._stopped = threading.Event()
-        self._seen: set[str] = set()
+        self._queued_for_check: set[str] = set()
         self._order_ids: set[str] = set()
         # By case id: when its order was last completed, the order's id, and the receipt of the result.
         self._handed_in: dict[str, tuple[float, str, dict[str, Any]]] = {}
@@ -60,7 +64,7 @@ class Loops:
         self.tally = Tally()
 
     def run(self, *, within_s: float) -> Tally:
-        """Return when every case is archived, or after `within_s`."""
+        """Return when every case is archived or has failed, or after `within_s`."""
         threads = [threading.Thread(target=self._run_worker, daemon=True) for _ in range(THREADS)]
         threads += [
             threading.Thread(target=self._poll_checks, args=(grid,), daemon=True)
@@ -127,8 +131,8 @@ class Loops:
     def _queue_checks(self, cases: list[dict[str, Any]]) -> None:
         for case in cases:
             self._handed_in.pop(case["case_id"], None)
-            if case["case_id"] not in self._seen:
-                self._seen.add(case["case_id"])
+            if case["case_id"] not in self._queued_for_check:
+                self._queued_for_check.add(case["case_id"])
                 self._tasks.put(lambda client, case=case: self._check_result(client, case))  # type: ignore[misc]
 
     def _report_case(self, client: Client, grid: str) -> None:

@@ -80,15 +80,20 @@ def measure(side: Side) -> Opening:
 
 
 def _wait_until_open(cell: Cell, up: subprocess.Popen[str]) -> None:
-    """Wait until the journal of the past has come and gone, or `up` has ended."""
-    for exists in (False, True):
-        while cell.samples_journal.exists() is exists and up.poll() is None:
-            time.sleep(_PAUSE_S)
+    """Wait until the demo lets browsers in, or `up` has ended.
+
+    The file `samples_journal` exists while the sample cases are loaded, so it has to appear and then vanish.
+    """
+    while not cell.samples_journal.exists() and up.poll() is None:
+        time.sleep(_PAUSE_S)
+    while cell.samples_journal.exists() and up.poll() is None:
+        time.sleep(_PAUSE_S)
 
 
 def _measure_cpu(side: Side, up: int) -> float:
     """Return the CPU seconds of `up` and of the cell's supervisor, with all that they have started."""
-    parents = find_processes(side.folder)
-    roots = {up} | {pid for pid, parent in parents.items() if parent not in {*parents, up}}
+    parent_of = find_processes(side.folder)
+    # A process is measured with its descendants, so only those at the top of a tree are needed.
+    roots = {up} | {pid for pid, parent in parent_of.items() if parent not in {*parent_of, up}}
     spent = cpu.measure_seconds({str(pid): pid for pid in roots})
     return sum(spent[str(pid)] for pid in roots)

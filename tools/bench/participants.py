@@ -15,7 +15,11 @@ DEPARTMENT = "CGJ"
 
 @dataclass(frozen=True)
 class Participants:
-    """The tokens of people and of a department, and the photos that they have uploaded."""
+    """The tokens of people and of a department, and the ids of the photos that they have uploaded.
+
+    `workers` (tokens), `photos` (for reports) and `photos_after` (for checks) are keyed by grid, and `clerks`
+    (tokens) by community. `archivist` and `department` are tokens; `department_amqp` is a broker URI.
+    """
 
     grids: tuple[str, ...]
     workers: dict[str, str]

@@ -37,6 +37,7 @@ def run(options: Options) -> Iterator[Row]:
 
 
 def _fetch_doorway_address(port: int) -> str:
+    """Return the path that the QR code on a doorway's card leads to."""
     with closing(Client(LOOPBACK, port)) as client:
         client.token = client.post("/api/v1/sessions", {"login": WORKER, "password": PASSWORD})["token"]
         return f"/card/{client.get('/api/v1/round/cards')['items'][0]['code']}"

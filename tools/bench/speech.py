@@ -23,7 +23,10 @@ _GRID, _POLL_S = "c02-g02", 0.25
 
 
 class Clip(NamedTuple):
-    """What was said in a clip, what the desk has shown, and how long after the report; None if never."""
+    """A recording's true words (`said`), and the transcript that the triage desk has `shown`.
+
+    `delay_s` is the time from the report to the transcript; None if none came.
+    """
 
     said: str
     shown: str = ""
@@ -58,7 +61,7 @@ def main(server: str, model: str, wait: int, folder: Path) -> None:
 
 def summarise(clips: list[Clip]) -> list[tuple[str, str]]:
     """Return the result's rows. Punctuation is ignored, and a missing transcript is wrong throughout."""
-    pairs = [(_keep_characters(each.said), _keep_characters(each.shown)) for each in clips]
+    pairs = [(_normalise(each.said), _normalise(each.shown)) for each in clips]
     errors, length = sum(_count_edits(*each) for each in pairs), sum(len(said) for said, _ in pairs)
     delays = [each.delay_s for each in clips if each.delay_s is not None]
     delay = f"median {statistics.median(delays):.1f} s, at most {max(delays):.1f} s" if delays else "-"
@@ -83,7 +86,10 @@ def _report(resident: Client, clip: Path) -> str:
 
 
 def _wait_at_desk(dispatcher: Client, case_id: str, said: str, *, within_s: float) -> Clip:
-    """Wait for a report's transcript, and then take the report off the desk, so that one page holds all."""
+    """Wait for a report's transcript at the triage desk, then classify the report.
+
+    That takes it off the desk, so the next report is again on the desk's first page.
+    """
     began, clip = time.monotonic(), Clip(said)
     while clip.delay_s is None and time.monotonic() < began + within_s:
         time.sleep(_POLL_S)
@@ -95,7 +101,8 @@ def _wait_at_desk(dispatcher: Client, case_id: str, said: str, *, within_s: floa
     return clip
 
 
-def _keep_characters(text: str) -> str:
+def _normalise(text: str) -> str:
+    """Return a text in lower case, without spaces and punctuation."""
     return "".join(filter(str.isalnum, text.casefold()))
 
 
@@ -105,7 +112,9 @@ def _count_edits(said: str, shown: str) -> int:
     for row, wanted in enumerate(said, 1):
         costs = [row]
         for column, found in enumerate(shown):
-            costs.append(min(above[column + 1] + 1, costs[column] + 1, above[column] + (wanted != found)))
+            by_deleting, by_inserting = above[column + 1] + 1, costs[column] + 1
+            by_replacing = above[column] + (wanted != found)
+            costs.append(min(by_deleting, by_inserting, by_replacing))
         above = costs
     return above[-1]
 

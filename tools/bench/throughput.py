@@ -53,8 +53,8 @@ def _compare(options: Options, revision: str) -> Iterator[Row]:
         yield _build_row(here, remark, fails=any(turn.errors for turn in (*here, *there)))
     yield Row(
         "one case at a time: until a report is answered (p50); until the department's result is seen (p95)",
-        f"{found.reported.this[0]:.0f} ms; {found.answered.this[1]:.0f} ms. "
-        f"On {revision}: {found.reported.other[0]:.0f} ms; {found.answered.other[1]:.0f} ms",
+        f"{found.reported.this.p50_ms:.0f} ms; {found.answered.this.p95_ms:.0f} ms. "
+        f"On {revision}: {found.reported.other.p50_ms:.0f} ms; {found.answered.other.p95_ms:.0f} ms",
     )
 
 

@@ -38,7 +38,7 @@ class Import(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class TicketFigures(msgspec.Struct, frozen=True, kw_only=True):
-    """A short and a long file on their own, and the slowest report during another long one."""
+    """The imports of a short and a long file, and the slowest report of a case during a third import."""
 
     short: Import
     long: Import
@@ -98,8 +98,14 @@ def _time_slowest_report(cell: Cell, done: Event) -> float:
 
 
 def _import(cell: Cell, tickets: int, *, prefix: str) -> Import:
+    """Check and import a file of new tickets, whose numbers start with `prefix`. Raises: OperatorError.
+
+    Every second ticket has no address. One upload may import only a part, so it is repeated until none is
+    left.
+    """
     pids = {each.name: each.pid for each in list_components(cell) if each.pid}
-    path, imported, left = f"{_API}/city-tickets/imports", 0, tickets
+    path = f"{_API}/city-tickets/imports"
+    imported, left = 0, tickets
     with _sign_in(cell) as client:
         communities = client.get(f"{_API}/reference/places?tier=community")["items"]
         addresses = [address for each in communities for address in (each["name_zh"], "")]

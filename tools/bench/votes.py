@@ -50,7 +50,7 @@ _ELECTORS = sa.text(
 
 
 class Voter(NamedTuple):
-    """An entitlement and the sessions of its electors."""
+    """A right to one ballot, such as a household's, and the session tokens of those who may cast it."""
 
     entitlement_id: UUID
     tokens: tuple[str, ...]
@@ -102,7 +102,10 @@ class Committee:
 
 
 def sign_in_voters(cell: Cell, vote_id: str, *, electors: int = 1, most: int | None = None) -> list[Voter]:
-    """Create sessions for electors of a vote's entitlements, at most `most` entitlements."""
+    """Return the voters on a vote's roll, each with sessions for its first `electors` persons.
+
+    `most` limits the number of voters. The sessions are written straight into the gateway's database.
+    """
     databases = Servers(cell).databases
     with closing(Database(databases.url("governance"))) as governance, governance.reading() as connection:
         rolled = connection.execute(_ELECTORS, {"vote_id": vote_id, "most": most}).all()
@@ -206,4 +209,5 @@ def _open_resident_session(sessions: Sessions, account_id: UUID) -> str:
         grid=None,
         department=None,
     )
-    return sessions.open(account=account, kind=STAFF)[0]
+    token, _session = sessions.open(account=account, kind=STAFF)
+    return token

@@ -39,14 +39,14 @@ QUESTIONS: tuple[tuple[str, str, tuple[str, ...]], ...] = (
 
 
 def iter_answers(people: People) -> Iterator[tuple[str, str, Mapping[str, Any]]]:
-    """Yield the login, path and response of every query."""
-    for login, path, each in QUESTIONS:
+    """Yield the login, path and response of every query: each list, then the details of its items."""
+    for login, path, item_templates in QUESTIONS:
         answer = people.get(login, path)
         yield login, path, answer
-        for template in each:
+        for template in item_templates:
             for item in answer["items"]:
-                told = template.format(**item)
-                yield login, told, people.get(login, told)
+                item_path = template.format(**item)
+                yield login, item_path, people.get(login, item_path)
 
 
 def find_changed_paths(before: Any, now: Any, where: str = "$") -> Iterator[str]:

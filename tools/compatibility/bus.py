@@ -15,24 +15,27 @@ _OF_DEPARTMENTS = ("department.{department}", "{department}")
 
 
 def find_breaks(released: Document, today: Document, *, sent: Collection[str]) -> Iterator[Break]:
-    """Yield every breaking change; `sent` lists the message types that departments send."""
-    readers = Reader(released), Reader(today)
-    places = _group_types_by_channel(today, readers[1])
-    promised = _group_types_by_channel(released, readers[0])
-    for place, messages in promised.items():
+    """Yield every breaking change of the messages that departments send or receive.
+
+    The types in `sent` come from departments and must still be accepted; the others must keep their fields.
+    """
+    released_reader, today_reader = Reader(released), Reader(today)
+    offered = _group_types_by_channel(today, today_reader)
+    promised = _group_types_by_channel(released, released_reader)
+    for channel, types in promised.items():
         yield from find_removed_names(
-            "message", messages, places.get(place, ()), "Send it as before", where=place
+            "message", types, offered.get(channel, ()), "Send it as before", where=channel
         )
-    inputs, outputs = Inputs(*readers), Outputs(*readers)
-    there = today["components"]["messages"]
+    inputs, outputs = Inputs(released_reader, today_reader), Outputs(released_reader, today_reader)
+    messages_today = today["components"]["messages"]
     for name, message in released["components"]["messages"].items():
-        if name in there and any(name in messages for messages in promised.values()):
-            compared = inputs if name in sent else outputs
-            yield from compared.find_breaks(message["payload"], there[name]["payload"], name)
+        if name in messages_today and any(name in types for types in promised.values()):
+            comparison = inputs if name in sent else outputs
+            yield from comparison.find_breaks(message["payload"], messages_today[name]["payload"], name)
 
 
 def _group_types_by_channel(document: Document, reader: Reader) -> dict[str, set[str]]:
-    """Return the message types for each exchange or queue and routing key."""
+    """Return the message types of each channel that departments use, keyed by the channel's description."""
     return {
         _describe_channel(channel): {reader.resolve(each)["name"] for each in channel["messages"].values()}
         for channel in document["channels"].values()

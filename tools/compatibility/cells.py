@@ -23,7 +23,7 @@ from tools.compatibility.people import GRID
 
 _KEYS, _MEDIA, _STATE = "keys.json", "media.tar", "state.json"
 # Sealed persons take two thirds of the room; those of the grid that votes are enough.
-_THIN = (
+_DELETE_MOST_PERSONS = (
     "DELETE FROM residence WHERE NOT starts_with(household, %(grid)s)",
     "DELETE FROM ownership WHERE person_id NOT IN (SELECT person_id FROM residence)",
     "DELETE FROM login_code WHERE person_id NOT IN (SELECT person_id FROM residence)",
@@ -31,10 +31,10 @@ _THIN = (
     "DELETE FROM person WHERE person_id NOT IN (SELECT person_id FROM residence)",
 )
 # pg_dump writes it, and older servers do not know the setting.
-_SINCE_17 = b"SET transaction_timeout = 0;\n"
+_SETTING_SINCE_17 = b"SET transaction_timeout = 0;\n"
 _TRANSACTION = "SELECT pg_current_xact_id()::text"
 # SQL brings no transaction ids along, and figures follow the timeline by them.
-_GO_ON = "DO $$ BEGIN WHILE pg_current_xact_id() <= '{}'::xid8 LOOP COMMIT; END LOOP; END $$"
+_ADVANCE_TRANSACTION_ID = "DO $$ BEGIN WHILE pg_current_xact_id() <= '{}'::xid8 LOOP COMMIT; END LOOP; END $$"
 
 
 class _State(msgspec.Struct, frozen=True):
@@ -49,7 +49,7 @@ def save_snapshot(cell: Cell, path: Path) -> None:
     """Save a snapshot of a running demo cell. Most person records are deleted from the cell first."""
     registry = Servers(cell).databases.url("registry")
     with psycopg.connect(registry) as connection:
-        for statement in _THIN:
+        for statement in _DELETE_MOST_PERSONS:
             connection.execute(statement.encode(), {"grid": GRID})
     with tempfile.TemporaryDirectory() as made:
         folder = Path(made)
@@ -69,7 +69,10 @@ def save_snapshot(cell: Cell, path: Path) -> None:
 
 
 def restore_snapshot(path: Path, cell: Cell) -> None:
-    """Restore a snapshot into an empty cell, ready for an empty broker, and leave the cell stopped."""
+    """Restore a snapshot into an empty cell, and prepare its databases for a broker that has no messages.
+
+    The cell's own PostgreSQL runs only meanwhile; the cell is left stopped.
+    """
     with _unpack(path, cell) as (folder, state):
         postgres = PostgresServer(cell)
         running = RunningProgram(postgres.prepare(), cell.logs / "postgres.log")
@@ -103,15 +106,19 @@ def _unpack(path: Path, cell: Cell) -> Iterator[tuple[Path, _State]]:
 
 
 def _load_databases(cell: Cell, folder: Path, state: _State) -> None:
+    """Create the databases from the dumps in `folder`, and continue where the snapshot was taken.
+
+    The server's transaction id is advanced past the snapshot's, and the cell's clock is set to its time.
+    """
     databases = Servers(cell).databases
     databases.create()
     for service in DATABASES:
         dump = _get_dump_path(folder, service)
-        dump.write_bytes(dump.read_bytes().replace(_SINCE_17, b"", 1))
+        dump.write_bytes(dump.read_bytes().replace(_SETTING_SINCE_17, b"", 1))
         options = ("--quiet", "--no-psqlrc", "--output=/dev/null", "--set=ON_ERROR_STOP=1")
         _run_postgres_tool(cell, "psql", service, *options, f"--file={dump}")
     with psycopg.connect(databases.url("registry"), autocommit=True) as connection:
-        connection.execute(_GO_ON.format(state.transaction).encode())
+        connection.execute(_ADVANCE_TRANSACTION_ID.format(state.transaction).encode())
     ahead = state.at - datetime.now(UTC)
     for service in SERVICES:
         with psycopg.connect(databases.url(service)) as connection:

@@ -11,16 +11,17 @@ from tools.compatibility.schemas import Reader, Schema
 
 def find_breaks(released: Document, today: Document) -> Iterator[Break]:
     """Yield every breaking change between a released OpenAPI document and the current one."""
-    comparison, there = _Comparison(Reader(released), Reader(today)), parse_operations(today)
+    comparison = _Comparison(Reader(released), Reader(today))
+    operations_today = parse_operations(today)
     for name, operation in parse_operations(released).items():
-        if name in there:
-            yield from comparison.find_breaks(name, operation, there[name])
+        if name in operations_today:
+            yield from comparison.find_breaks(name, operation, operations_today[name])
         else:
             yield Break(name, "the operation is gone", "Leave it its method and its path")
 
 
 # An operation that everybody may use now refuses nobody for their session.
-_OF_SESSIONS = frozenset({"401 unauthenticated", "403 forbidden"})
+_SESSION_REFUSALS = frozenset({"401 unauthenticated", "403 forbidden"})
 
 
 class _Comparison:
@@ -35,11 +36,12 @@ class _Comparison:
         yield from self._compare_parameters(where, released.parameters, today.parameters)
         yield from self._compare_request_bodies(f"{where} body", released.body, today.body)
         yield from self._compare_responses(where, released.answers, today.answers)
-        refusals = released.refusals if today.sessions else released.refusals - _OF_SESSIONS
+        is_public, was_public = not today.sessions, not released.sessions
+        refusals = released.refusals - _SESSION_REFUSALS if is_public else released.refusals
         yield from find_removed_names("refusal", refusals, today.refusals, "Refuse as before", where=where)
-        if today.sessions and not released.sessions:
+        if was_public and not is_public:
             yield Break(where, "one has to sign in now", "Let everybody ask")
-        elif today.sessions:
+        elif not is_public:
             yield from find_removed_names(
                 "session", released.sessions, today.sessions, "Let people in as before", where=where
             )

@@ -14,14 +14,22 @@ class Inputs:
         self._today = today
 
     def find_breaks(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
-        """Yield a breaking change for each input that is now rejected or interpreted differently."""
+        """Yield a breaking change for each input that is now rejected or interpreted differently.
+
+        A schema may allow several kinds of value. Each released kind is compared with today's kinds that
+        accept its type, and the closest one counts. `where` is the dotted path so far, whose length ends a
+        recursive schema.
+        """
         if where.count(".") > DEEPEST:
             return
-        kinds, refused = self._today.list_kinds(today), []
+        kinds = self._today.list_kinds(today)
+        refused = []
         for kind in self._released.list_kinds(released):
-            narrowed = [list(self._compare_constraints(kind, each, where)) for each in kind.among(kinds)]
-            if narrowed:
-                yield from min(narrowed, key=len)
+            breaks_by_match = [
+                list(self._compare_constraints(kind, each, where)) for each in kind.filter_accepting(kinds)
+            ]
+            if breaks_by_match:
+                yield from min(breaks_by_match, key=len)
             else:
                 refused.append(kind.type)
         if refused:
@@ -57,6 +65,7 @@ class Inputs:
 
 
 def _find_removed_values(released: Kind, today: Kind, where: str) -> Iterator[Break]:
+    """Yield a breaking change if today's list of allowed values lacks some that were accepted."""
     if today.listed is None:
         return
     if released.listed is None:

@@ -40,6 +40,7 @@ def parse_operations(document: Document) -> dict[str, Operation]:
 
 
 def _parse_operation(reader: Reader, path: str, item: Schema, operation: Schema) -> Operation:
+    """Return one operation; `item` is the path's entry in the document, whose parameters it shares."""
     answers = {status: reader.resolve(each) for status, each in operation["responses"].items()}
     refusals = {status for status in answers if int(status) >= HTTPStatus.BAD_REQUEST}
     parameters = [reader.resolve(each) for each in (*item.get("parameters", ()), *operation["parameters"])]
@@ -53,12 +54,14 @@ def _parse_operation(reader: Reader, path: str, item: Schema, operation: Schema)
     )
 
 
-def _make_parameter_key(parameter: Schema, path: list[str]) -> str:
+def _make_parameter_key(parameter: Schema, names_in_path: list[str]) -> str:
+    """Return a key such as `query limit`, or `path 1`: renaming a path parameter breaks no client."""
     name = parameter["name"]
-    return (
-        f"path {path.index(name) + 1}" if parameter["in"] == "path" else f"{parameter['in']} {name.lower()}"
-    )
+    if parameter["in"] == "path":
+        return f"path {names_in_path.index(name) + 1}"
+    return f"{parameter['in']} {name.lower()}"
 
 
 def _list_refusal_codes(refusal: Schema) -> set[str]:
+    """Return the error codes of a response, which the document gives as the names of its examples."""
     return {code for content in refusal.get("content", {}).values() for code in content.get("examples", ())}

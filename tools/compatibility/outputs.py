@@ -14,18 +14,26 @@ class Outputs:
         self._today = today
 
     def find_breaks(self, released: Schema, today: Schema, where: str) -> Iterator[Break]:
-        """Yield a breaking change for each output that was removed or changed."""
+        """Yield a breaking change for each output that was removed or changed.
+
+        A schema may allow several kinds of value. Each of today's kinds is compared with the released kinds
+        that accept its type, and the closest one counts. `where` is the dotted path so far, whose length ends
+        a recursive schema.
+        """
         if where.count(".") > DEEPEST:
             return
-        kinds, strange = self._released.list_kinds(released), []
+        kinds = self._released.list_kinds(released)
+        new_types = []
         for kind in self._today.list_kinds(today):
-            changed = [list(self._compare_constraints(each, kind, where)) for each in kind.among(kinds)]
-            if changed:
-                yield from min(changed, key=len)
+            breaks_by_match = [
+                list(self._compare_constraints(each, kind, where)) for each in kind.filter_accepting(kinds)
+            ]
+            if breaks_by_match:
+                yield from min(breaks_by_match, key=len)
             else:
-                strange.append(kind.type)
-        if strange:
-            what = f"it may be {' or '.join(strange)} now"
+                new_types.append(kind.type)
+        if new_types:
+            what = f"it may be {' or '.join(new_types)} now"
             yield Break(where, what, "Answer what is new in a field beside this one")
 
     def _compare_constraints(self, released: Kind, today: Kind, where: str) -> Iterator[Break]:

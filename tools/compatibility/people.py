@@ -63,7 +63,7 @@ def announce_vote(people: People, now: datetime) -> None:
 
 
 def add_small_records(people: People, now: datetime) -> None:
-    """Store kinds of records that the demo's half-year lacks."""
+    """Store a consultation, a duty phone and a question, which the demo's sample data lacks."""
     later = (now + timedelta(days=10)).isoformat()
     asked = {"title": "花坛种什么", "places": [GRID], "options": ["月季", "菊花"], "closes_at": later}
     people.post(COMMITTEE, "/consultations", asked)

@@ -13,7 +13,7 @@ Schema = Mapping[str, Any]
 DEEPEST = 12
 
 _TYPES = ("null", "boolean", "integer", "number", "string", "array", "object")
-_MEASURED = {"string": "Length", "array": "Items", "object": "Properties"}
+_SIZE_KEYWORD = {"string": "Length", "array": "Items", "object": "Properties"}
 _TYPE_OF = {type(None): "null", bool: "boolean", int: "integer", float: "number", str: "string"}
 
 
@@ -23,7 +23,7 @@ class Kind(NamedTuple):
     type: str
     schema: Schema
 
-    def among(self, kinds: Iterable[Kind]) -> list[Kind]:
+    def filter_accepting(self, kinds: Iterable[Kind]) -> list[Kind]:
         """Return those of `kinds` that accept values of this kind's type; `number` accepts integers too."""
         taking = (self.type, "number") if self.type == "integer" else (self.type,)
         return [each for each in kinds if each.type in taking]
@@ -37,8 +37,9 @@ class Kind(NamedTuple):
     @property
     def limits(self) -> tuple[float, float]:
         """The minimum and maximum: of the value for numbers, of the length for other types."""
-        if measure := _MEASURED.get(self.type):
+        if measure := _SIZE_KEYWORD.get(self.type):
             return self.schema.get(f"min{measure}", 0), self.schema.get(f"max{measure}", inf)
+        # For integers, an exclusive limit is the same as an inclusive one that is 1 further in.
         step = 1 if self.type == "integer" else 0
         return (
             max(self.schema.get("minimum", -inf), self.schema.get("exclusiveMinimum", -inf) + step),
@@ -47,7 +48,7 @@ class Kind(NamedTuple):
 
     @property
     def elements(self) -> dict[str, Schema]:
-        """The schemas of an array's items or a map's values, by location."""
+        """The schemas of what it contains: `[0]` for a tuple's item, `[]` for items, `{}` for map values."""
         found = {f"[{at}]": each for at, each in enumerate(self.schema.get("prefixItems", ()))}
         for word, place in (("items", "[]"), ("additionalProperties", "{}")):
             if isinstance(self.schema.get(word), Mapping):
@@ -72,7 +73,7 @@ class Reader:
         return node
 
     def list_kinds(self, schema: Schema) -> list[Kind]:
-        """Return every JSON type that a schema allows."""
+        """Return every JSON type that a schema allows; each alternative inherits the keywords beside it."""
         schema = self.resolve(schema)
         for word in ("anyOf", "oneOf"):
             if word in schema:
@@ -81,6 +82,7 @@ class Reader:
         return [Kind(type_, schema) for type_ in _list_allowed_types(schema)]
 
     def _follow_reference(self, reference: str) -> Schema:
+        """Return the node that a JSON Pointer such as `#/components/schemas/Case` names."""
         node: Any = self._document
         for part in reference.removeprefix("#/").split("/"):
             node = node[part.replace("~1", "/").replace("~0", "~")]
@@ -88,6 +90,7 @@ class Reader:
 
 
 def _list_allowed_types(schema: Schema) -> list[str]:
+    """Return the declared types, or else those of the enum's values, or else all; `nullable` adds null."""
     declared = schema.get("type")
     if declared is None:
         listed = _read_enum_values(schema)

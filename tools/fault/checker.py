@@ -86,13 +86,14 @@ def _find_violations(run: RecordedRun) -> Iterator[Violation]:
 
 
 def _count_notes(run: RecordedRun) -> dict[str, int]:
+    """Return the counts that the verdict gives for information; none of them is a violation."""
     unknown = [op for op in run.reports.values() if not op.accepted and not op.refused]
-    done = sum(op.name in run.cases_of for op in unknown)
+    carried_out = sum(op.name in run.cases_of for op in unknown)
     return {
         "reports": len(run.reports),
         "refused": sum(op.refused for op in run.reports.values()),
-        "unknown_done": done,
-        "unknown_not_done": len(unknown) - done,
+        "unknown_done": carried_out,
+        "unknown_not_done": len(unknown) - carried_out,
         "cases": len(run.state.cases),
         "cases_of_others": len(run.state.cases) - len(run.op_of),
         "numbers_left_out": reports.count_missing_numbers(run),

@@ -17,7 +17,10 @@ class Deliveries:
         self._first: float | None = None
 
     def record_order(self, accepted_at: float) -> None:
-        """Record an order of a case that was accepted at `accepted_at` (monotonic seconds)."""
+        """Note that an order has arrived, whose report was accepted at `accepted_at` (monotonic seconds).
+
+        Only the first order of a report that was accepted after `count_from_now` counts.
+        """
         with self._changed:
             if self._first is None and accepted_at >= self._since:
                 self._first = time.monotonic()

@@ -83,9 +83,10 @@ class ProgressLine:
                 self._console.print(f"  {self._format_status()}", soft_wrap=True)
 
     def _format_status(self) -> str:
-        tally, minutes = self._tally, int(time.monotonic() - self._began)
+        tally = self._tally
+        minutes, seconds = divmod(int(time.monotonic() - self._began), 60)
         return (
-            f"{minutes // 60:02}:{minutes % 60:02} [bold]{self._phase}[/bold]  "
+            f"{minutes:02}:{seconds:02} [bold]{self._phase}[/bold]  "
             f"accepted 上报 [bold]{len(tally.accepted):,}[/bold]  "
             f"archived 归档 [bold green]{len(tally.archived):,}[/bold green]  "
             f"open {tally.alive:,}  {self._activity}"

@@ -20,6 +20,7 @@ class EventLoop:
         self._handlers: dict[int, Callable[[int], None]] = {}
         self._timers: dict[int, tuple[float, Callable[[], None]]] = {}
         self._calls: queue.SimpleQueue[tuple[Callable[[], None], threading.Event]] = queue.SimpleQueue()
+        # Another thread sends a byte through this pair to make the loop run the queued calls.
         self._wake_up, self._woken = socket.socketpair()
         self._is_closed = False
         self.watch(self._woken, READABLE, lambda _event: self._run_calls())
@@ -29,7 +30,10 @@ class EventLoop:
     def watch(self, end: socket.socket, mask: int, handler: Callable[[int], None]) -> None:
         """Call `handler` with each event of this socket."""
         descriptor = end.fileno()
-        (self._poll.modify if descriptor in self._handlers else self._poll.register)(descriptor, mask)
+        if descriptor in self._handlers:
+            self._poll.modify(descriptor, mask)
+        else:
+            self._poll.register(descriptor, mask)
         self._handlers[descriptor] = handler
 
     def unwatch(self, end: socket.socket) -> None:

@@ -92,7 +92,7 @@ _CORRECT = (
     exactly("never_heard", 0),
     exactly("unlogged", 0),
 )
-_BOTH = (
+_OF_WHOLE_AND_SHORT_RUN = (
     *_CORRECT,
     at_least("pruned", 1),
     exactly("parked", 1.0),
@@ -103,7 +103,7 @@ _BOTH = (
     at_most("longest_stop_s", 30),
     at_most("hang_restarted_s", MAX_HANG_S),
 )
-_WHOLE = (
+_OF_WHOLE_RUN = (
     at_least("accepted", 20_000),
     at_least("faults", 60),
     at_least("restarts", 50),
@@ -116,7 +116,7 @@ _WHOLE = (
 )
 # Correctness has the same goals as in a whole run. Times may be twice as long: short runs share slow
 # machines with other tests, and a broker may need 20 s to start.
-_SHORT = (
+_OF_SHORT_RUN = (
     at_least("accepted", 800),
     at_least("faults", 6),
     at_least("restarts", 7),
@@ -127,7 +127,7 @@ _SHORT = (
     at_most("reconnected_s", 60),
     at_most("longest_block_s", 20),
 )
-_CLUSTER = (
+_OF_CLUSTER_RUN = (
     at_least("accepted", 500),
     exactly("faults", 3),
     at_most("failover_s", 60),
@@ -139,7 +139,9 @@ _CLUSTER = (
 
 def list_goals(*, short: bool, cluster: bool = False) -> tuple[Goal, ...]:
     """Return the goals in display order."""
-    return _CLUSTER if cluster else (*(_SHORT if short else _WHOLE), *_BOTH)
+    if cluster:
+        return _OF_CLUSTER_RUN
+    return (*(_OF_SHORT_RUN if short else _OF_WHOLE_RUN), *_OF_WHOLE_AND_SHORT_RUN)
 
 
 def find_missed_goals(figures: Figures) -> list[Goal]:

@@ -60,7 +60,11 @@ class ReceivedMessage(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class InjectedFault(msgspec.Struct, frozen=True, kw_only=True):
-    """One line of `faults.jsonl`: a fault, how long it lasted, and what was measured."""
+    """One line of `faults.jsonl`: a fault, its start and end in epoch seconds, and what was measured.
+
+    `first_delivery_s` is the time from its end until a new order reached a department; None if not measured.
+    `was_injected` is false if starting the fault failed. `facts` are the fault's own measurements.
+    """
 
     name: str
     component: str

@@ -42,10 +42,14 @@ class Inconsistencies(NamedTuple):
 
 
 def find_inconsistencies(url: Url, *, received: Iterable[str], departments: Iterable[str]) -> Inconsistencies:
-    """Check every database. `url` returns a service's URL; `received`: the event ids that departments got."""
+    """Compare what the services' databases have sent with what was applied or received.
+
+    `url` returns the URL of a service's database. `received` has the ids of the events that reached the
+    `departments`, which are given by code.
+    """
     events = [row for service in SERVICES for row in _query_rows(url, service, _SENT, EVENTS_EXCHANGE)]
     queues = [name_department_queue(code) for code in departments]
-    sent = {row[0] for row in _query_rows(url, "dispatch", _SENT_TO, queues)}
+    sent = {event_id for (event_id,) in _query_rows(url, "dispatch", _SENT_TO, queues)}
     return Inconsistencies(
         never_applied=sum(_count_unapplied_events(url, service, events) for service in SERVICES),
         applied_out_of_order=sum(_query_number(url, service, _OUT_OF_ORDER) for service in SERVICES),
@@ -56,7 +60,7 @@ def find_inconsistencies(url: Url, *, received: Iterable[str], departments: Iter
 
 
 def _count_unapplied_events(url: Url, service: str, events: list[tuple[Any, ...]]) -> int:
-    applied = {row[0] for row in _query_rows(url, service, _APPLIED)}
+    applied = {event_id for (event_id,) in _query_rows(url, service, _APPLIED)}
     return sum(event_id not in applied for event_id, type_ in events if is_subscribed(service, type_))
 
 

@@ -27,7 +27,7 @@ _ANSWER_S = 20.0
 
 
 class LinkCommand(msgspec.Struct, frozen=True):
-    """A command for one link's proxy; only `delay` uses `seconds`."""
+    """A command for one link's proxy. `do` names a method of `Proxy`; only `delay` uses `seconds`."""
 
     link: str
     do: str
@@ -63,7 +63,7 @@ class Link:
 
 
 class Proxies:
-    """The process with the proxies of some named links."""
+    """Starts and controls a child process that runs a TCP proxy for each named link."""
 
     def __init__(self) -> None:
         self._process: subprocess.Popen[str] | None = None
@@ -117,12 +117,14 @@ class Proxies:
             raise OperatorError(f"{command.link} did not {command.do}: {answer}")
 
     def _request(self, content: dict[str, Any]) -> dict[str, Any]:
+        """Send one JSON line to the child process, and return its answer. Raises: OperatorError."""
         process = self._process
         if process is None or process.stdin is None or process.stdout is None:
             raise OperatorError("The links have not been started.")
         process.stdin.write(json.dumps(content) + "\n")
         process.stdin.flush()
-        if not select.select([process.stdout], [], [], _ANSWER_S)[0]:
+        readable, _, _ = select.select([process.stdout], [], [], _ANSWER_S)
+        if not readable:
             raise OperatorError(f"The links did not answer within {_ANSWER_S:.0f} s.")
         answer: dict[str, Any] = json.loads(
             process.stdout.readline() or '{"trouble": "their process has ended"}'
@@ -142,7 +144,7 @@ class Links(Proxies):
         return self.link(_name_link(process, server))
 
     def url_through(self, process: str, url: str) -> str:
-        """Return a server's URL that leads through the process's link."""
+        """Return a server's URL with the address of the proxy between `process` and that server."""
         if self._process is None:
             self._start()
         parts = urlsplit(url)

@@ -18,7 +18,7 @@ _READ_BYTES = 2**16
 
 
 class _Pipe:
-    """One direction of a connection."""
+    """One direction of a connection. `chunks` has the bytes that wait, each with the time when it is due."""
 
     def __init__(self, source: socket.socket, sink: socket.socket) -> None:
         self.source, self.sink = source, sink
@@ -203,8 +203,10 @@ class Proxy:
     def _handle_socket_event(self, each: _Connection, pipe: _Pipe, event: int) -> None:
         """Handle an event on the socket that `pipe` reads from and the opposite pipe writes to."""
         try:
-            if event & ~WRITABLE:
+            is_readable_or_broken = event & ~WRITABLE
+            if is_readable_or_broken:
                 if pipe.is_over:
+                    # After its end a socket is not watched for reading, so this is an error or a hang-up.
                     raise ConnectionResetError
                 self._read(each, pipe)
         except OSError:

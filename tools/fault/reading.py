@@ -160,7 +160,10 @@ def _list_case_ids(api: Api) -> Iterator[str]:
 
 
 def _read_case(api: Api, case_id: str, *, listed: bool, readings: int = _READINGS) -> FinalCase | None:
-    """Read a case and its timeline, up to `readings` times while their versions disagree."""
+    """Read a case and its timeline; None if it does not exist.
+
+    If the case changes between the two requests, they are repeated, up to `readings` times in all.
+    """
     case = api.get(f"/cases/{case_id}", _Case)
     timeline = api.get(f"/cases/{case_id}/timeline", _Timeline)
     if case is None or timeline is None:

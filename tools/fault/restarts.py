@@ -9,13 +9,13 @@ from tools.fault.traffic import Traffic
 
 
 class Restarts:
-    """Counts restarts, the longest stop, and repeated messages since this object was created.
+    """Restarts processes one by one, and measures how long they take to stop and what is repeated.
 
-    `delivered_again`: messages that the broker redelivered, by restarted process.
+    `delivered_again` counts the messages that the broker redelivered, by restarted process.
     """
 
     def __init__(self, target: Target, traffic: Traffic) -> None:
-        self._ground = target
+        self._target = target
         self._traffic = traffic
         self._delivered_before = traffic.redelivered()
         # The counters of a process begin at zero when it starts.
@@ -27,13 +27,14 @@ class Restarts:
 
     def stop_and_start(self, name: str) -> None:
         """Stop a process by SIGTERM and start it again; the caller waits until it is healthy."""
+        # A service's counter is lost with its process, so it is read first.
         if name in self._duplicates_before:
             self._earlier_duplicates += self._count_new_duplicates(name)
             self._duplicates_before[name] = 0
         began = time.monotonic()
-        self._ground.supervisor.stop([name])
+        self._target.supervisor.stop([name])
         self.longest_stop_s = max(self.longest_stop_s, round(time.monotonic() - began, 3))
-        self._ground.supervisor.launch([name])
+        self._target.supervisor.launch([name])
         self.count += 1
 
     def count_redeliveries(self, name: str) -> None:

@@ -28,7 +28,7 @@ from tools.fault.traffic import Traffic, compute_percentile
 _HEALTHY_S, _DELIVERED_S, _BACKLOG_S, _DRAINED_S = 90.0, 60.0, 300.0, 180.0
 _LOADED_S, _STUCK_S, _DRAIN_TRY_S, _CONSISTENT_S = 1800.0, 120.0, 5.0, 60.0
 # Pairs of facts that a fault reports: the two numbers have to be equal.
-_EQUAL_FACTS = (
+_EXPECTED_AND_FOUND = (
     ("poison", "parked"),
     ("bystanders", "applied"),
     ("held", "again"),
@@ -127,7 +127,9 @@ class Run:
         self._line.done("wrongly suspected 误判", f"{self.results.suspected} settled")
 
     def _inject_and_heal(self, fault: Fault) -> InjectedFault:
-        injected_at, pids, was_injected = time.time(), self._read_pids(), False
+        injected_at = time.time()
+        pids_before = self._read_pids()
+        was_injected = False
         try:
             fault.inject(self.target)
             was_injected = True
@@ -138,7 +140,7 @@ class Run:
         self._deliveries.count_from_now()
         facts, first_s = self._heal(fault)
         self._wait_until_healthy(fault.name)
-        for name in find_unexpected_exits(pids, self._read_pids(), fault, facts):
+        for name in find_unexpected_exits(pids_before, self._read_pids(), fault, facts):
             self._report_problem(f"{fault.name}: {name} has exited unexpectedly")
         return InjectedFault(
             name=fault.name,
@@ -185,7 +187,7 @@ class Run:
         self._line.done(f"{restarts.count} restarts", took)
 
     def top_up(self) -> None:
-        """Continue the load until enough reports are accepted."""
+        """Continue the load until enough reports are accepted, less those that the backlog phase will add."""
         wanted = self._scale.accepted - self._scale.backlog // 3
         if len(self._loops.tally.accepted) < wanted:
             self._line.phase("load 负载")
@@ -203,7 +205,8 @@ class Run:
         loops.set_pace(REST)
         with loops.paused():
             time.sleep(2.0)
-            self.results.backlog, last = self._traffic.unsent(), self._traffic.last()
+            self.results.backlog = self._traffic.unsent()
+            last = self._traffic.last()
             self._line.activity(f"{self.results.backlog:,} unsent")
             began = time.monotonic()
             supervisor.launch(["relay"])
@@ -229,7 +232,10 @@ class Run:
                 return
 
     def settle(self) -> None:
-        """Wait until every open loop is finished."""
+        """Stop reporting, and wait for the open loops as long as some still finish.
+
+        Unfinished loops, refusals and unexpected answers are reported as problems.
+        """
         self._line.phase("settling 收尾")
         self._loops.set_pace(REST)
         tally = self._loops.tally
@@ -287,17 +293,21 @@ class Run:
 def find_unexpected_exits(
     before: Mapping[str, int], after: Mapping[str, int], fault: Fault, facts: Measurements
 ) -> list[str]:
-    """Return the processes that restarted although the fault was not meant to end them."""
-    expected = {fault.component, fault.name.rpartition(" ")[2]}
+    """Return the processes whose pid has changed although the fault was not meant to end them.
+
+    A fault may end its component, the process in its name, or the service that got a deadly poison message.
+    """
+    named_process = fault.name.rpartition(" ")[2]  # `intake` in `kill -9 intake`
+    expected = {fault.component, named_process}
     if facts.get("allowed_exits"):
         expected.add(str(facts["service"]))
     return [name for name, pid in after.items() if pid != before[name] and name not in expected]
 
 
 def describe_shortfalls(facts: Measurements) -> list[str]:
-    """Describe each measurement of a fault that is below its expected count."""
+    """Describe each count of a fault that differs from the one it must equal: `of 4 tried 3 refused`."""
     return [
         f"of {facts[wanted]} {wanted} {facts.get(found, 0)} {found}"
-        for wanted, found in _EQUAL_FACTS
+        for wanted, found in _EXPECTED_AND_FOUND
         if wanted in facts and facts[wanted] != facts.get(found)
     ]

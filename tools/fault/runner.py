@@ -108,9 +108,10 @@ def _delete_earlier_run(folder: Path) -> None:
 
 
 def _run_phases(run: Run, options: Options) -> None:
+    """Run the phases between the calm start and the settling, on a cell with a single broker."""
     run.prune()
     run.storm(plan(run.target.random, short=options.short))
-    # This also waits for the repeats that the last fault has caused, which the restarts must not count.
+    # Pruning waits until no message is in flight, so the restarts do not count the last fault's repeats.
     run.prune()
     run.rolling()
     run.top_up()
@@ -126,7 +127,9 @@ def _build_figures(
     longest: LongestWait,
     seconds: float,
 ) -> Figures:
-    poison = sum(each.component == MESSAGE for each in results.faults)
+    """Combine the measurements and the verdict. What was not measured is -1 or `NEVER`."""
+    poison_messages = sum(each.component == MESSAGE for each in results.faults)
+    parked = _sum_measurement(results.faults, "parked")
     inconsistencies = (
         Inconsistencies(*[-1] * len(Inconsistencies._fields))
         if results.inconsistencies is None
@@ -150,7 +153,7 @@ def _build_figures(
         faults=sum(each.was_injected for each in results.faults),
         **verdict.counts,
         **inconsistencies._asdict(),
-        parked=round(_sum_measurement(results.faults, "parked") / poison, 4) if poison else -1.0,
+        parked=round(parked / poison_messages, 4) if poison_messages else -1.0,
         exits=int(_find_max_measurement(results.faults, "exits", otherwise=-1)),
         exits_too_many=sum(map(count_excess_exits, results.faults)),
         outbox_lag_p99_s=round(results.outbox_lag_p99_s, 3),

@@ -7,7 +7,12 @@ from tools.fault.load.loops import Pace
 
 @dataclass(frozen=True)
 class Scale:
-    """The durations, paces and sizes of a run. `accepted` is the minimum number of accepted reports."""
+    """The durations, paces and sizes of a run.
+
+    `calm` is the pace without faults, which is measured for `calm_s`. `storm` is the pace during faults,
+    which are `pause_s` apart. Each process is restarted `rounds` times. `backlog` is how many unsent messages
+    are piled up, and `accepted` is the minimum number of accepted reports.
+    """
 
     calm_s: float
     calm: Pace

@@ -34,7 +34,10 @@ def run_target(cell: Cell, display: Display, *, random: Random, mode: str = "tes
 
 @contextmanager
 def run_cluster(folder: Path, display: Display) -> Iterator[Cluster]:
-    """Run three broker nodes, and name them in this process's environment. Raises: OperatorError."""
+    """Run three broker nodes, and set the environment variables that make a new cell use them.
+
+    Raises: OperatorError, also if the environment already names other servers.
+    """
     if read_servers_from_environment().keys() & {"DATABASE_URL", "AMQP_URI"}:
         raise OperatorError(_OWN_SERVERS)
     install_packages(Cell(folder / "cell"), display, {})
@@ -69,7 +72,7 @@ def build_wiring(links: Links) -> Wiring:
 
 
 def build_target(cell: Cell, links: Links, *, random: Random) -> Target:
-    """Return the target for a cell that was started with `wiring_through(links)`. Raises: OperatorError."""
+    """Return the target for a cell that was started with `build_wiring(links)`. Raises: OperatorError."""
     servers = Servers(cell)
     if servers.postgres is None or servers.rabbitmq is None:
         raise OperatorError(_OWN_SERVERS)

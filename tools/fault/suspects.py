@@ -6,9 +6,10 @@ from tools.fault import poison
 
 
 def settle_suspects(parked: ParkedMessages) -> int:
-    """Replay the valid messages that were parked as crash suspects, once; return how many there were.
+    """Replay the valid messages that were parked because a fault killed the process that handled them.
 
-    A department's message cannot be replayed. It is skipped, and the department sends it again.
+    Returns their number. A message with a `remedy`, such as a department's, cannot be replayed. It is
+    skipped, and the department sends it again.
     """
     suspects = [each for each in parked.all() if each.reason == SUSPECTED and each.source != poison.SOURCE]
     for each in suspects:

@@ -41,14 +41,15 @@ class Target:
 
     def wait_for_pid(self, process: str) -> int:
         """Wait until a process has a pid, and return it. Raises: OperatorError."""
-        found: list[int] = []
+        pid = 0
 
         def runs() -> bool:
-            found[:] = [self.pid(process)]
-            return found[0] != 0
+            nonlocal pid
+            pid = self.pid(process)
+            return pid != 0
 
         self.wait(runs, f"{process} has a pid")
-        return found[0]
+        return pid
 
     def end(self, pid: int, number: signal.Signals) -> float:
         """End a process with signal `number`; return the seconds until it exited. Raises: OperatorError."""

@@ -48,6 +48,7 @@ class Watchdog:
             self.longest.record(time.monotonic() - began, f"watchdog, {name}")
 
     def _probe(self, name: str) -> None:
+        """Request a process's health, or a list of cases if `name` is `api`. The answer is ignored."""
         port = self._cell.ports["gateway" if name == "api" else f"{name}-metrics"]
         path = "/api/v1/cases?limit=1" if name == "api" else "/health"
         connection = http.client.HTTPConnection(LOOPBACK, port, timeout=TIMEOUT_S)

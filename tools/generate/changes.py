@@ -57,6 +57,7 @@ def render_page() -> str:
 
 
 def _list_cells(matter: Matter) -> list[str]:
+    """Return a matter's row: its name, then the effect of each change on it, or a dash if there is none."""
     effects = dict(matter.list_effects())
     return [matter.name, *("–" if effects[each] is Effect.STAYS else effects[each] for each in _HEADINGS)]
 

@@ -19,7 +19,7 @@ PREFIX = "/api/v1"
 Field = dict[str, Any]
 
 # Steps of topics and hearings have names that others have too, such as `archive`.
-_NAMED = {
+_STEP_NAMES = {
     "admit_topic": "topic.admit",
     "decline_topic": "topic.decline",
     "withdraw_topic": "topic.withdraw",
@@ -44,9 +44,9 @@ _NAMED = {
     "dispatch_point": "assembly.dispatch",
 }
 # One address is for many steps of a hearing; these need a reason.
-_MOVES = "move_hearing"
+_MOVES_OF_HEARING = "move_hearing"
 _MOVES_OF_ASSEMBLY = "move_assembly"
-_REASONED = {"adjourn", "cancel", "to_assembly", "take_no_action"}
+_NEED_A_REASON = {"adjourn", "cancel", "to_assembly", "take_no_action"}
 
 # What a department's software names instead of a text or a result, and what a phone says that was offline.
 _NOT_ASKED = {"done_at", "result_id", "result_sha256", "statement_id", "statement_sha256"}
@@ -99,7 +99,7 @@ _KINDS = {
     "extended_until": "ahead",
 }
 # A resolution's action, never a person's; and a roll that only a committee's election has.
-_NEVER_SAID = {"meeting", "representatives", None}
+_NOT_OFFERED = {"meeting", "representatives", None}
 # In the order in which people think; the document sorts its fields by name.
 _ORDER = (
     *("registration_id", "opens_at", "closes_at", "extended_until", "studied_on", "place"),
@@ -121,37 +121,37 @@ def build_forms(api: dict[str, Any]) -> dict[str, Any]:
     forms: dict[str, Any] = {}
     for path, operations in api["paths"].items():
         operation = operations.get("post", {})
-        if operation.get("operationId") == _MOVES:
+        if operation.get("operationId") == _MOVES_OF_HEARING:
             forms |= dict(_iter_hearing_forms(api, path, operation))
         if operation.get("operationId") == _MOVES_OF_ASSEMBLY:
             forms |= dict(_iter_assembly_forms(api, path, operation))
         if not _is_step(path, operation):
             continue
-        in_path = [name for name in re.findall(r"{(\w+)}", path) if not name.endswith("_id")]
-        body = operation["requestBody"]["content"]["application/json"]["schema"]
         name = operation["operationId"]
-        forms[_NAMED.get(name) or re.sub("_(case|order|vote)$", "", name)] = {
-            "path": path.removeprefix(PREFIX),
-            "fields": [
-                *(_build_field(each, {"type": "string"}, is_required=True) for each in in_path),
-                *sorted(
-                    (
-                        each
-                        for each in _iter_fields(api, _resolve(api, body))
-                        if name not in ("draft_vote", "edit_draft") or each["name"] not in _NOT_OF_A_DRAFT
-                    ),
-                    key=_rank_field,
-                ),
-            ],
-        }
+        step = _STEP_NAMES.get(name) or re.sub("_(case|order|vote)$", "", name)
+        forms[step] = {"path": path.removeprefix(PREFIX), "fields": _list_fields(api, path, operation)}
     # The route that lifts a confidential mark also releases a case that has none.
     return forms | {"release": forms["lift_confidentiality"]}
+
+
+def _list_fields(api: dict[str, Any], path: str, operation: dict[str, Any]) -> list[Field]:
+    """Return the fields of a step's form: the path's parameters other than ids, then those of the body."""
+    names_in_path = [name for name in re.findall(r"{(\w+)}", path) if not name.endswith("_id")]
+    of_path = [_build_field(name, {"type": "string"}, is_required=True) for name in names_in_path]
+    body = _resolve(api, operation["requestBody"]["content"]["application/json"]["schema"])
+    of_body = sorted(_iter_fields(api, body), key=_rank_field)
+    if operation["operationId"] in ("draft_vote", "edit_draft"):
+        of_body = [field for field in of_body if field["name"] not in _NOT_OF_A_DRAFT]
+    return [*of_path, *of_body]
 
 
 def _iter_hearing_forms(
     api: dict[str, Any], path: str, operation: dict[str, Any]
 ) -> Iterator[tuple[str, Any]]:
-    """Yield the forms of the hearing steps that take no input or only a reason."""
+    """Yield a name and a form for each of the hearing's steps that share this route.
+
+    The form sends the step as a `fixed` value, and asks for a reason if the step needs one.
+    """
     body = _resolve(api, operation["requestBody"]["content"]["application/json"]["schema"])
     for step in _resolve(api, body["properties"]["step"])["enum"]:
         reason = [_build_field("reason", body["properties"]["reason"], is_required=True)]
@@ -160,7 +160,7 @@ def _iter_hearing_forms(
             {
                 "path": path.removeprefix(PREFIX),
                 "fixed": {"step": step},
-                "fields": reason if step in _REASONED else [],
+                "fields": reason if step in _NEED_A_REASON else [],
             },
         )
 
@@ -175,18 +175,22 @@ def _iter_assembly_forms(
 
 
 def _is_step(path: str, operation: dict[str, Any]) -> bool:
-    """Return whether an operation belongs to a meeting, drafts a vote, or changes a versioned resource."""
+    """Return whether an operation is a step that gets a generated form.
+
+    These are the steps in `_STEP_NAMES`, those of the joint conference, drafting a vote, and versioned
+    changes of a case, an order or a vote. Steps for which the client has a form of its own are left out.
+    """
     is_versioned = any(each.get("name") == "If-Match" for each in operation.get("parameters", ()))
     is_of_meeting = bool(operation) and path.startswith(f"{PREFIX}/conference/")
     if operation.get("operationId") in _WITHOUT_FORM or _WITH_PANEL.intersection(operation.get("tags", ())):
         return False
     has_id = any(name in path for name in ("{case_id}", "{order_id}", "{vote_id}"))
-    is_named = operation.get("operationId") in _NAMED
+    is_named = operation.get("operationId") in _STEP_NAMES
     return is_named or is_of_meeting or path == f"{PREFIX}/votes" or (is_versioned and has_id)
 
 
 def _resolve(api: dict[str, Any], schema: dict[str, Any]) -> dict[str, Any]:
-    """Resolve a schema's reference, and unwrap it if it is nullable."""
+    """Return the schema that a `$ref` names; of a nullable `anyOf`, the first alternative is taken."""
     schema = schema.get("anyOf", [schema])[0]
     name = schema.get("$ref", "").rpartition("/")[2]
     named: dict[str, dict[str, Any]] = api["components"]["schemas"]
@@ -225,7 +229,7 @@ def _choose_input_type(name: str, schema: dict[str, Any]) -> Field:
         case _ if name in _KINDS:
             found = {"kind": _KINDS[name]}
         case "string" if values := schema.get("enum") or _USUAL_VALUES.get(name):
-            found = {"kind": "choice", "values": [each for each in values if each not in _NEVER_SAID]}
+            found = {"kind": "choice", "values": [each for each in values if each not in _NOT_OFFERED]}
         case "string" if form in _FORMATS:
             found = {"kind": _FORMATS[form]}
         case "string" if form is None:
@@ -242,7 +246,7 @@ def _choose_input_type(name: str, schema: dict[str, Any]) -> Field:
 
 
 def _build_text_field(schema: dict[str, Any]) -> Field:
-    """Return a text field with its readers and the length limit that its service enforces."""
+    """Return a one-line or multi-line text field, with its length limits and who may read the text."""
     least, most = schema.get("x-minLength", 0), schema.get("x-maxLength", 0)
     limits = {"least": least, "most": most} if most else {}
     readers = {"readers": schema[KEYWORD]} if KEYWORD in schema else {}
@@ -257,6 +261,7 @@ def render_forms() -> str:
 
 
 def _render_form(form: dict[str, Any]) -> str:
+    """Return one form as JSON, with each field on a line of its own."""
     fields = ",\n".join(f"    {json.dumps(each)}" for each in form["fields"])
     listed = f"[\n{fields}\n  ]" if fields else "[]"
     fixed = f', "fixed": {json.dumps(form["fixed"])}' if "fixed" in form else ""

@@ -96,13 +96,14 @@ def diagram(machine: Machine) -> str:
         if step not in steps:
             steps.append(step)
     states = [state for state in machine.module.State if any(state in edge for edge in edges)]
-    left = {source for source, _ in edges}
+    sources = {source for source, _ in edges}
+    final_states = [state for state in states if state not in sources]
     return "\n".join(
         [
             "stateDiagram-v2",
             *(f'    state "{_label_with_chinese(state)}" as {state}' for state in states),
             *(f"    {a} --> {b} : {_BREAK.join(steps)}" for (a, b), steps in edges.items()),
-            *(f"    {state} --> {OUTSIDE}" for state in states if state not in left),
+            *(f"    {state} --> {OUTSIDE}" for state in final_states),
         ]
     )
 
@@ -165,6 +166,7 @@ def chinese_words(words: type[StrEnum]) -> dict[str, str]:
     """Return the Chinese term of each enum value that has one in a trailing comment or an attribute."""
     if issubclass(words, Step):
         return {step.value: step.zh for step in words}
+    # A line such as `    LOST = "lost"  # 丢失: more words` gives `lost` and `丢失`.
     found = re.findall(r'^    \w+ = "([^"]+)"  # ([^#:;(\n]+)', inspect.getsource(words), re.MULTILINE)
     return {value: comment.strip() for value, comment in found}
 

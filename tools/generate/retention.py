@@ -44,6 +44,7 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def _table_rows() -> Iterator[str]:
+    """Yield a Markdown row for each rule, shortest period first; ☾ marks what is deleted at night."""
     for each in sorted(list_rules_in_force(), key=lambda rule: rule.period or timedelta.max):
         night = " ☾" if each.since else ""
         period = _period_text(each)

@@ -29,9 +29,9 @@ _CLICK = """([address, rows, maxWaitMs]) => new Promise(done => {
 
 
 def time_openings(page: Page, addresses: Iterable[str], rows: str) -> list[float]:
-    """Open each address from another page that has finished loading; return the seconds of each.
+    """Return the seconds from a click on each address until the selector `rows` is drawn.
 
-    `rows` is the selector of what is waited for. Raises: OperatorError if that is never drawn.
+    Each click starts from another page that has finished loading. Raises: OperatorError if nothing is drawn.
     """
     page.goto(_ELSEWHERE)
     page.locator("main").wait_for()
@@ -49,6 +49,7 @@ def time_openings(page: Page, addresses: Iterable[str], rows: str) -> list[float
     page.on("requestfailed", note_end)
     spent: list[float] = []
     for address in addresses:
+        # After the first round, the previous address is still open.
         if spent:
             _time_click(page, _ELSEWHERE, "main")
         _wait_until_quiet(page, pending)
@@ -64,6 +65,7 @@ def _time_click(page: Page, address: str, rows: str) -> float:
 
 
 def _wait_until_quiet(page: Page, pending: set[Request]) -> None:
+    """Wait until the page's requests have ended; its event handlers update `pending` meanwhile."""
     latest = time.monotonic() + _MAX_WAIT_S
     page.wait_for_timeout(_QUIET_MS)
     while pending:

@@ -37,7 +37,7 @@ _GO_TO_FORM = """{
 
 
 class Visit(msgspec.Struct, frozen=True, kw_only=True):
-    """One first visit. Times count from its start; requests and bytes are the page's until the form shows."""
+    """What a first visit costs until the report form is drawn: seconds, requests and transferred data."""
 
     form_s: float
     requests: int

@@ -17,7 +17,7 @@ _PACKET_BYTES = 1460
 
 
 class _Direction:
-    """One direction of a line, which carries one packet at a time."""
+    """One direction of a line. It carries one packet at a time, and is busy until the time `_free_at`."""
 
     def __init__(self, *, kbit_per_s: float, delay_s: float) -> None:
         self._bytes_per_s = kbit_per_s * 1000 / 8
@@ -29,11 +29,12 @@ class _Direction:
         loop = asyncio.get_running_loop()
         with suppress(ConnectionError):
             while packet := await source.read(_PACKET_BYTES):
-                turn = max(self._free_at, loop.time())
-                self._free_at = turn + len(packet) / self._bytes_per_s
+                starts_at = max(self._free_at, loop.time())
+                self._free_at = starts_at + len(packet) / self._bytes_per_s
                 loop.call_at(self._free_at + self._delay_s, _deliver, packet, target)
                 # A connection queues one packet at a time, so that connections take turns.
-                await asyncio.sleep(turn - loop.time())
+                await asyncio.sleep(starts_at - loop.time())
+        # The last packets must arrive before the connection is closed.
         await asyncio.sleep(max(0, self._free_at - loop.time()) + 2 * self._delay_s)
         target.close()
 

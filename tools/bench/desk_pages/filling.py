@@ -21,7 +21,7 @@ _MARKER = "bench-sizes.json"
 
 
 class Sizes(msgspec.Struct, frozen=True, kw_only=True):
-    """How much a cell holds."""
+    """How many cases and persons a cell holds; `in_community` persons live in the measured community."""
 
     cases: int
     persons: int
@@ -30,7 +30,11 @@ class Sizes(msgspec.Struct, frozen=True, kw_only=True):
 
 @contextmanager
 def run_filled_cell(folder: Path, display: Display, sizes: Sizes, residents: Residents) -> Iterator[Cell]:
-    """Start the cell, and fill it anew unless it has these sizes. Raises: OperatorError."""
+    """Run the cell in `folder`; empty and refill it unless an earlier run has filled it to these sizes.
+
+    A marker file holds the sizes once the cell is filled. A folder with other files and no marker is refused,
+    so that nobody's data is deleted. Raises: OperatorError.
+    """
     marker, wanted = folder / _MARKER, msgspec.json.encode(sizes)
     if not marker.exists() and folder.exists() and any(folder.iterdir()):
         raise OperatorError(f"{folder} is not a cell of this benchmark. Name an empty folder.")

@@ -30,7 +30,7 @@ from tools.bench.generated.residents import Residents
 
 
 class Measuring:
-    """Repeats each thing `rounds` times, one after another. Its methods raise OperatorError."""
+    """Times pages, searches and counts, each `rounds` times in a row. Its methods raise OperatorError."""
 
     def __init__(self, cell: Cell, residents: Residents, *, rounds: int) -> None:
         self._port, self._residents, self._rounds = cell.ports["gateway"], residents, rounds
@@ -70,6 +70,7 @@ class Measuring:
         return client
 
     def _measure(self, name: str, run: Callable[[], list[float]], goal_ms: int | None) -> Result:
+        """Call `run`, which returns the seconds of each round; add the cell's CPU time per round."""
         before = self._read_cpu_s()
         spent = run()
         cpu_ms = (self._read_cpu_s() - before) * 1000 / len(spent)
@@ -100,6 +101,7 @@ def _count(client: Client, path: str) -> None:
 
 
 def _require_complete(answer: dict[str, Any]) -> dict[str, Any]:
+    """Return an answer, unless it lacks the part of some service. Raises: OperatorError."""
     if answer["missing"]:
         raise OperatorError(f"No answer from {', '.join(answer['missing'])}.")
     return answer

@@ -25,7 +25,10 @@ class Opening(NamedTuple):
 
 
 class Search(NamedTuple):
-    """Texts of one kind, which the clerk searches for in turn. Each must find something in `group`."""
+    """Texts of one kind, which the clerk searches for in turn.
+
+    Each must find something in the `group` of results. If `group` is None, a search may find nothing.
+    """
 
     name: str
     texts: Sequence[str]
@@ -46,12 +49,10 @@ class Result(NamedTuple):
 
 
 def list_openings(residents: Residents) -> list[Opening]:
-    """Return 待办 of each user, and the pages of the homes with the longest history."""
+    """Return the pages to time: each user's to-do list 待办, and the homes with the most cases."""
     homes = [residents.homes[each] for each in residents.list_busiest()]
-    households, buildings = (
-        [f"/people#{each.household.code}" for each in homes],
-        [f"/people#{each.building.code}" for each in homes],
-    )
+    households = [f"/people#{each.household.code}" for each in homes]
+    buildings = [f"/people#{each.building.code}" for each in homes]
     return [
         *(Opening(f"待办 of {login}", login, ["/desk"], _TODO_ROWS) for login in TODO_USERS),
         Opening("a household's page", CLERK, households, _TIMELINE_ROWS),
@@ -60,7 +61,7 @@ def list_openings(residents: Residents) -> list[Opening]:
 
 
 def list_searches(residents: Residents, case_numbers: Sequence[str]) -> list[Search]:
-    """Return the clerk's searches. One character alone is not looked for in names."""
+    """Return the clerk's searches. A surname alone may find nobody: a name needs two characters."""
     numbers = residents.list_busiest()
     names, homes = [make_name(each) for each in numbers], [residents.homes[each] for each in numbers]
     at_buildings = [f"{name} {home.building.name}" for name, home in zip(names, homes, strict=True)]

@@ -12,7 +12,7 @@ from services.notify.texts.templates import Template
 from tools.bench.generated.timelines import CaseRecords
 
 # What the reporter hears of each step.
-_HEARD = {
+_TEMPLATE_OF_STEP = {
     Step.REPORT: Template.REPORTED,
     Step.CLASSIFY: Template.CLASSIFIED,
     Step.ORDER_SIGNED: Template.STARTED,
@@ -31,9 +31,10 @@ _HEARD = {
 def iter_messages(life: CaseRecords) -> Iterator[NewMessage]:
     """Yield the messages to a case's reporter, oldest first."""
     case = life.case
-    for entry in life.entries if case.report.reporter_id is not None else ():
-        if template := _HEARD.get(entry.step):
-            assert case.report.reporter_id is not None
+    if case.report.reporter_id is None:
+        return
+    for entry in life.entries:
+        if template := _TEMPLATE_OF_STEP.get(entry.step):
             note = Note(
                 case.report.reporter_id,
                 template,

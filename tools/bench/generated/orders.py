@@ -34,7 +34,7 @@ _STATES = {
 }
 _GRANTED = timedelta(days=5)
 # Of the orders that are not signed yet, and of those that are.
-_RETURNED, _ASKED = 0.1, 0.1
+_RETURNED_SHARE, _EXTENSION_SHARE = 0.1, 0.1
 
 
 class OrderRecords(NamedTuple):
@@ -58,8 +58,9 @@ def build_order_records(case: Case, limit: str, random: Random) -> OrderRecords 
         due_at=offered_at + _GRANTED, provisional=False, yellow_at=offered_at + _GRANTED * 0.75, card=Card.RED
     )
     part = PartState.DONE if done else PartState.OPEN
-    returned = state is State.OFFERED and random.random() < _RETURNED
-    asked = state is State.SIGNED and random.random() < _ASKED
+    returned = state is State.OFFERED and random.random() < _RETURNED_SHARE
+    asks_extension = state is State.SIGNED and random.random() < _EXTENSION_SHARE
+    extension = Request(kind=RequestKind.EXTENSION, asked_at=case.updated_at, days=2)
     order_id, result_id = order_id_of(case.case_id, 1), UUID(int=random.getrandbits(128), version=4)
     order = WorkOrder(
         id=order_id,
@@ -83,7 +84,7 @@ def build_order_records(case: Case, limit: str, random: Random) -> OrderRecords 
         completed_at=case.updated_at if done else None,
         ended_at=case.updated_at if done or returned else None,
         result_id=result_id if done else None,
-        request=Request(kind=RequestKind.EXTENSION, asked_at=case.updated_at, days=2) if asked else None,
+        request=extension if asks_extension else None,
         ending=Ending(at=case.updated_at, text="不属于本部门职责范围。") if returned else None,
         emitted=3 if done else 1,
         version=3 if done else 1,

@@ -27,8 +27,8 @@ from services.registry.places.reference_data import ReferenceData
 A_YEAR = 17_500
 RESIDENTS = 8_000
 _WORDS: dict[str, Any] = tomllib.loads((Path(__file__).parent / "reports.toml").read_text(encoding="utf-8"))
-_WITHIN = timedelta(days=30)
-_STILL_OPEN, _ASIDE = 0.01, 0.02
+_OPEN_WITHIN = timedelta(days=30)
+_STILL_OPEN_SHARE, _ASIDE_SHARE = 0.01, 0.02
 _OPEN_STATES = (
     State.REPORTED,
     State.CLASSIFIED,
@@ -49,9 +49,9 @@ class Reports:
         self._until = until
         self._random = Random(seed)
         self._district = known.district
-        self._days: Counter[str] = Counter()
+        self._cases_by_day: Counter[str] = Counter()
         self._grids = {place.code: place.parent or "" for place in known.places if place.tier is Tier.GRID}
-        self._busy = [self._random.uniform(0.5, 2) for _ in self._grids]
+        self._grid_weights = [self._random.uniform(0.5, 2) for _ in self._grids]
         kinds = {category.code: category for category in known.categories}
         self._subjects = [(kinds[code], words) for code, words in _WORDS["categories"].items()]
         self._weights = [words["weight"] for _, words in self._subjects]
@@ -66,13 +66,13 @@ class Reports:
 
     def _draw_case(self, at: datetime) -> Case:
         ((category, words),) = self._random.choices(self._subjects, self._weights)
-        (grid,) = self._random.choices(list(self._grids), self._busy)
+        (grid,) = self._random.choices(list(self._grids), self._grid_weights)
         by, reporter = self._draw_reporter(grid)
         day = f"{to_local_day(at):%Y%m%d}"
-        self._days[day] += 1
+        self._cases_by_day[day] += 1
         return build_case(
             case_id=CaseId(self._draw_id()),
-            number=f"{self._district}-{day}-{self._days[day]:06d}",
+            number=f"{self._district}-{day}-{self._cases_by_day[day]:06d}",
             community=self._grids[grid],
             grid=grid,
             text=self._draw_text(words),
@@ -96,16 +96,18 @@ class Reports:
         )
 
     def _draw_text(self, words: dict[str, Any]) -> str:
+        """Return a report's text from a category's `words`: place, trouble, details, contact and request."""
         choose = self._random.choice
         text = choose(_WORDS["openings"]) + self._draw_place()
         text += choose(words["things"]) + choose(words["troubles"])
-        (more,) = self._random.choices((0, 1, 2, 3), (20, 40, 30, 10))
-        text += "".join(f"，{choose(_WORDS['details'])}" for _ in range(more))
+        (details,) = self._random.choices((0, 1, 2, 3), weights=(20, 40, 30, 10))
+        text += "".join(f"，{choose(_WORDS['details'])}" for _ in range(details))
         if self._random.random() < 0.15:
             text += f"，联系人{choose(_WORDS['surnames'])}{choose(('先生', '女士', '大爷', '阿姨'))}"
         return f"{text}。{choose(_WORDS['requests'])}"
 
     def _draw_place(self) -> str:
+        """Return the words for a place, sometimes with a building and doorway, sometimes with a shop."""
         choose = self._random.choice
         place = str(choose(_WORDS["places"]))
         if self._random.random() < 0.35:
@@ -126,6 +128,7 @@ class Reports:
         )
 
     def _draw_reporter(self, grid: str) -> tuple[By, UUID | None]:
+        """Return a reporter's role and id: 70% grid workers, 22% residents, 5% hotline, 3% without an id."""
         way = self._random.random()
         if way < 0.70:
             return By.GRID_WORKER, derive_account_id(f"worker-{grid}")
@@ -136,15 +139,18 @@ class Reports:
         return By.RESIDENT, None
 
     def _draw_state_fields(self, at: datetime) -> dict[str, Any]:
-        """Return the state and its fields: nearly all old cases are archived."""
+        """Return a state and its fields for a case that was reported at the time `at`.
+
+        Recent cases are open. Of the older ones, a few are open or set aside, and the rest are archived.
+        """
         then = at + timedelta(days=2)
         fields: dict[str, Any] = {"updated_at": then, "state_since": then}
         draw = self._random.random()
-        if self._until - at < _WITHIN or draw < _STILL_OPEN:
+        if self._until - at < _OPEN_WITHIN or draw < _STILL_OPEN_SHARE:
             return fields | {"state": self._random.choice(_OPEN_STATES)}
-        if draw < _STILL_OPEN + _ASIDE:
+        if draw < _STILL_OPEN_SHARE + _ASIDE_SHARE:
             return fields | {"state": self._random.choice(_ASIDE_STATES), "aside_at": then}
-        (score,) = self._random.choices((5, 4, 3, 2), (60, 25, 10, 5))
+        (score,) = self._random.choices((5, 4, 3, 2), weights=(60, 25, 10, 5))
         return fields | {
             "state": State.ARCHIVED,
             "closure": Closure.SATISFIED,

@@ -25,7 +25,7 @@ _IN_A_BUILDING, _IN_A_DOORWAY, _IN_A_FLAT = 100, 20, 2
 _SURNAMES = "王王王王王王李李李李张张张张刘刘刘陈陈杨杨赵赵黄周吴徐孙胡朱高林何郭马罗梁宋郑谢韩唐"
 _GIVEN = "桂秀玉淑建国志文海春小金永德明丽红兰英珍华军平伟芳敏静强磊洋勇艳杰娟涛超霞刚梅鹏"
 # Of the cases that name a resident, and of those that staff report.
-_OF_BUSIEST_FLAT, _AT_A_BUILDING = 0.25, 0.6
+_BUSIEST_FLAT_SHARE, _AT_A_BUILDING_SHARE = 0.25, 0.6
 
 
 class Level(NamedTuple):
@@ -83,12 +83,17 @@ class Residents:
         """Return, for each grid of the measured community, a resident of the flat with the most cases."""
         return [numbers[0] for grid in self.own_grids if (numbers := self._by_grid[grid])]
 
-    def name_in(self, case: Case, random: Random) -> Case:
-        """Return a case with an applicant or a reporter who lives in its grid, or at a building there."""
+    def link_to_resident(self, case: Case, random: Random) -> Case:
+        """Return the case, tied to a random resident of its grid.
+
+        A case for a catalogue service becomes that resident's application, and a resident's report becomes
+        theirs. Some other cases only get the resident's building. The grid's first flat is drawn most often.
+        """
         numbers = self._by_grid[case.place.grid]
         if not numbers or case.classification.category is None:
             return case
-        number = random.choice(numbers[:_IN_A_FLAT] if random.random() < _OF_BUSIEST_FLAT else numbers)
+        first_flat = numbers[:_IN_A_FLAT]
+        number = random.choice(first_flat if random.random() < _BUSIEST_FLAT_SHARE else numbers)
         home, traits = self.homes[number], self._categories[case.classification.category].traits
         building = Building(code=home.building.code, name=Name(zh=home.building.name, en=home.building.name))
         at_building: dict[str, Any] = {"building": building, "address": home.building.name}
@@ -98,13 +103,11 @@ class Residents:
         if case.report.reported_by is By.RESIDENT and case.report.reporter_id is not None:
             place = at_home if traits.has(Flag.OUTAGE) else at_building
             return case.with_changes(reporter_id=derive_person_id(number), **place)
-        return case.with_changes(**at_building) if random.random() < _AT_A_BUILDING else case
+        return case.with_changes(**at_building) if random.random() < _AT_A_BUILDING_SHARE else case
 
     def _to_application(self, case: Case, applicant: UUID) -> Case:
-        category, day = (
-            self._categories[case.classification.category or ""],
-            to_local_day(case.report.reported_at),
-        )
+        category = self._categories[case.classification.category or ""]
+        day = to_local_day(case.report.reported_at)
         item = CatalogueItem(
             code=category.code,
             name=category.name_zh,
@@ -123,9 +126,12 @@ class Residents:
 
 
 def _make_home(number: int, grids: list[str]) -> Home:
+    """Return a resident's home. Residents fill one building after another; these lie in `grids` in turn."""
     building, in_building = divmod(number, _IN_A_BUILDING)
     doorway, in_doorway = divmod(in_building, _IN_A_DOORWAY)
-    grid, door = grids[building % len(grids)], f"{in_doorway // _IN_A_FLAT + 1}01"
+    grid = grids[building % len(grids)]
+    floor = in_doorway // _IN_A_FLAT + 1
+    door = f"{floor}01"
     house = Level(f"{grid}-b{building}", f"{ESTATE}{building + 1}号楼")
     stairs = Level(f"{house.code}-d{doorway + 1}", f"{house.name}{doorway + 1}单元")
     return Home(grid, house, stairs, Level(f"{stairs.code}-h{door}", stairs.name + door))

@@ -19,9 +19,9 @@ def make_roster(
 ) -> bytes:
     """Return a CSV file with two persons in each flat; the buildings lie in `grids` in turn.
 
-    A grid is given by the names of its community and itself. Persons are numbered from `first`, a multiple of
-    a hundred, and each number has its own home. A production cell refuses numbers that belong to nobody: with
-    `real`, people have a birthday and a phone from the range that China keeps for devices instead.
+    Each grid is a pair of names: its community's and its own. Persons are numbered from `first`, a multiple
+    of a hundred, and the number decides the home. Use `real` for a production cell, which refuses made-up ID
+    and phone numbers: people then have a birthday, and a phone from the range that China keeps for devices.
     """
     stream = io.StringIO()
     table = csv.writer(stream)

@@ -27,7 +27,7 @@ _WISHES = (
 
 
 def make_tickets(count: int, addresses: Sequence[str], *, prefix: str, day: date) -> list[list[object]]:
-    """Return a heading and the rows of tickets, which are at `addresses` in turn."""
+    """Return a sheet of the city hotline's tickets, headings first; they use `addresses` in turn."""
     random, morning = Random(count), datetime.fromisoformat(f"{day}T08:00")
     rows: list[list[object]] = [list(TICKET_HEADINGS)]
     for index in range(count):

@@ -29,7 +29,7 @@ _STEPS = (
     (Step.ARCHIVE, By.SYSTEM, Trigger.TIMER, State.ARCHIVED),
 )
 # How many of them a case has taken, and the step that led it off this way.
-_TAKEN = {
+_STEPS_TAKEN = {
     State.REPORTED: 1,
     State.CLASSIFIED: 3,
     State.IN_PROGRESS: 4,
@@ -43,7 +43,7 @@ _TAKEN = {
     State.REFUSED: 1,
     State.CANCELLED: 1,
 }
-_ASIDE = {
+_SIDE_STEP = {
     State.AWAITING_CONFERENCE: (
         Step.RECORD_DISSATISFIED,
         By.CLERK,
@@ -55,12 +55,15 @@ _ASIDE = {
     State.REFUSED: (Step.REFUSE, By.DISPATCHER, Trigger.COMMAND, State.REFUSED),
     State.CANCELLED: (Step.WITHDRAW, By.REPORTER, Trigger.COMMAND, State.CANCELLED),
 }
-_UNSORTED = dict.fromkeys(("category", "kind", "urgency", "stated_traits", "lead", "order_id"))
-_RESTS = timedelta(days=15)
+_UNCLASSIFIED = dict.fromkeys(("category", "kind", "urgency", "stated_traits", "lead", "order_id"))
+_ARCHIVED_AFTER = timedelta(days=15)
 
 
 class CaseRecords(NamedTuple):
-    """A case with all related records that intake stores."""
+    """A case with all related records that intake stores.
+
+    `entries` are its timeline. `wait` is its running time limit, if any. Only an archived case has a `seal`.
+    """
 
     case: Case
     entries: tuple[Entry, ...]
@@ -69,16 +72,22 @@ class CaseRecords(NamedTuple):
 
 
 def build_case_records(case: Case, calendar: Calendar, random: Random, *, now: datetime) -> CaseRecords:
-    """Return the records of a generated case up to `now`.
+    """Return a generated case with its timeline, and with its time limit or its seal, as of `now`.
 
-    A third of the recently checked cases are closed, and a tenth of the others wait for the joint conference.
+    A case that is only reported loses its classification and its later photos. So that more states occur, a
+    third of the recent checked cases become closed, and a tenth of the other checked ones await the
+    conference.
     """
     changes: dict[str, object] = {"updated_at": min(case.updated_at, now)}
     changes["state_since"] = changes["updated_at"]
     if case.state is State.REPORTED:
         shown = tuple(each for each in case.documents if each.stage is Stage.REPORT)
-        changes |= {**_UNSORTED, "documents": shown}
-    if case.state is State.CHECKED and now - case.report.reported_at < _RESTS and random.random() < 1 / 3:
+        changes |= {**_UNCLASSIFIED, "documents": shown}
+    if (
+        case.state is State.CHECKED
+        and now - case.report.reported_at < _ARCHIVED_AFTER
+        and random.random() < 1 / 3
+    ):
         changes |= {"state": State.CLOSED, "closed_at": changes["updated_at"], "closure": Closure.SATISFIED}
         changes |= {"score": 5, "resolved": True}
     elif case.state is State.CHECKED and random.random() < 1 / 10:
@@ -101,7 +110,10 @@ def build_case_records(case: Case, calendar: Calendar, random: Random, *, now: d
 
 
 def _build_timeline(case: Case) -> tuple[Entry, ...]:
-    steps = [*_STEPS[: _TAKEN[case.state]], *([_ASIDE[case.state]] if case.state in _ASIDE else [])]
+    """Return the steps that led to a case's state, spread evenly from its report to its last change."""
+    steps = list(_STEPS[: _STEPS_TAKEN[case.state]])
+    if case.state in _SIDE_STEP:
+        steps.append(_SIDE_STEP[case.state])
     pause = (case.updated_at - case.report.reported_at) / max(1, len(steps) - 1)
     details = _build_details(case)
     return tuple(
@@ -136,7 +148,10 @@ def _build_details(case: Case) -> dict[Step, dict[str, str]]:
 
 
 def _build_time_limit(case: Case, calendar: Calendar, now: datetime) -> Wait | None:
-    """Return the time limit of a case's state, with all reminders marked as sent."""
+    """Return the time limit of a case's state, or None if it has none.
+
+    The yellow or red card that is due by `now` is already set, so that no reminders are sent during a run.
+    """
     wait = None if case.ending.aside_at or case.ending.closed_at else start_wait(case, calendar)
     if wait is None or now < wait.yellow_at:
         return wait

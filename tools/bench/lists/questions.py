@@ -58,7 +58,7 @@ class Kind(NamedTuple):
 
 
 def _make_random_filters(**choices: tuple[str, ...] | str) -> Callable[[Random], dict[str, Any]]:
-    """Return a function that picks a random value for each filter from the given choices."""
+    """Return a function that makes filters: a string is used as it is, and a tuple gives a random item."""
     return lambda random: {
         name: chosen if isinstance(chosen, str) else random.choice(chosen) for name, chosen in choices.items()
     }

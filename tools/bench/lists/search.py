@@ -54,9 +54,10 @@ class SearchFigures(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class ClientTask(msgspec.Struct, frozen=True, kw_only=True):
-    """The settings of one client process: where it sends queries, and when they are measured.
+    """The settings of one client process.
 
-    `begins_at` and `ends_at` are in epoch seconds.
+    It queries `database_url` if that is set, and otherwise the gateway at `port`, with `tokens` by login.
+    Only queries between `begins_at` and `ends_at` (epoch seconds) are measured; earlier ones warm up.
     """
 
     database_url: str = ""
@@ -172,6 +173,10 @@ def run_client(task: ClientTask) -> list[tuple[str, float]]:
 
 
 def _run_clients(access: dict[str, Any], *, connections: int, seconds: float) -> dict[str, list[float]]:
+    """Run a process for each connection; return the seconds of all queries, by kind.
+
+    `access` has the fields of `ClientTask` that say where to send them.
+    """
     spent: dict[str, list[float]] = {}
     spawning = multiprocessing.get_context("spawn")
     with ProcessPoolExecutor(connections, mp_context=spawning) as clients:

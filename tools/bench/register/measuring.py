@@ -73,4 +73,6 @@ def _time_export(chromium: str, base: str) -> tuple[int, float]:
         with page.expect_download() as download:
             page.get_by_role("button", name="导出 Excel").click()
         content, seconds = download.value.path().read_bytes(), time.monotonic() - began
-    return load_workbook(BytesIO(content)).get_sheet_by_index(0, load_merged_cells=False).height - 1, seconds
+    sheet = load_workbook(BytesIO(content)).get_sheet_by_index(0, load_merged_cells=False)
+    rows_below_heading = sheet.height - 1
+    return rows_below_heading, seconds

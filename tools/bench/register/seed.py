@@ -42,6 +42,7 @@ def seed(connection: psycopg.Connection, *, persons: int, in_community: int) -> 
 
 
 def _iter_place_rows(home: Home) -> Iterator[Row]:
+    """Yield the rows of the table `place` for a home's building, doorway and household."""
     parent = home.grid
     for tier, (code, name) in zip(_TIERS, (home.building, home.doorway, home.household), strict=True):
         named = {"code": code, "tier": tier, "parent": parent, "name_zh": name, "name_en": name}
@@ -50,6 +51,10 @@ def _iter_place_rows(home: Home) -> Iterator[Row]:
 
 
 def _iter_person_rows(numbers: Iterable[int]) -> Iterator[Row]:
+    """Yield the encrypted rows of these residents.
+
+    Everything follows from a resident's number; the divisors only spread birthdays and facts over the people.
+    """
     vault = get_person_settings().vault
     for number in numbers:
         born = _FIRST_BIRTHDAY + timedelta(days=number * 101 % _DAYS)

@@ -31,7 +31,10 @@ def main() -> None:
     "--search", "searches", type=(str, str), multiple=True, help="A category's code, and words for it."
 )
 def measure_calls(learn: Path, ask: Path, searches: tuple[tuple[str, str], ...]) -> None:
-    """Calls have their department in `label`, and may have the codes that fit in `category`."""
+    """Learn from the hotline calls in LEARN, and measure suggestions and searches on those in ASK.
+
+    The column `label` has a call's department. `category` may list the codes of the categories that fit.
+    """
     with _open_new_district() as district:
         for line in calls.measure(district, _read(learn), _read(ask), dict(searches)):
             click.echo(line)
@@ -40,7 +43,10 @@ def measure_calls(learn: Path, ask: Path, searches: tuple[tuple[str, str], ...])
 @main.command("letters")
 @click.argument("file", type=_FILE)
 def measure_letters(file: Path) -> None:
-    """Letters about the same problem have the same `cluster`."""
+    """Measure how well duplicates and recurring problems are found among the letters in FILE.
+
+    Letters about the same problem have the same value in the column `cluster`.
+    """
     with _open_new_district() as district:
         for line in letters.measure(district, _read(file)):
             click.echo(line)
@@ -49,7 +55,10 @@ def measure_letters(file: Path) -> None:
 @main.command("form")
 @click.argument("files", type=_FILE, nargs=-1, required=True)
 def measure_form(files: tuple[Path, ...]) -> None:
-    """Texts have the codes that fit in `category`. Needs no cell, but run `./qiaotou web` once before."""
+    """Measure how often the report form guesses the right category for the texts in FILES.
+
+    The column `category` lists the codes that fit. No cell is needed, but run `./qiaotou web` once before.
+    """
     for line in form.measure([row for each in files for row in _read(each)]):
         click.echo(line)
 

@@ -40,20 +40,27 @@ def measure(
 
 
 def _format_ranks(hits: Sequence[Sequence[bool]]) -> str:
+    """Say how often the first suggestion is right, and how often any is; `hits` has a list for each call."""
     first, among_three = [any(each[:1]) for each in hits], [any(each) for each in hits]
     return f"first {format_share(first)}, among three {format_share(among_three)}"
 
 
 def _score_categories(waiting: Sequence[tuple[Answer, Row]]) -> str:
+    """Score the suggested categories of the waiting cases whose rows list the right ones."""
     labelled = [(item["suggestions"], row["category"].split()) for item, row in waiting if row["category"]]
     return _format_ranks([[each["category"] in right for each in suggested] for suggested, right in labelled])
 
 
 def _score_search(district: District, filed: Mapping[str, Row], code: str, words: str) -> str:
+    """Score a search for `words` that should find the calls of the category `code`.
+
+    It should find every call with `code` as its first label, and its first results should have `code` as one
+    of their labels. Calls without a label are ignored.
+    """
     found = [each["case_id"] for each in district.search(words)]
     labels = {case_id: row["category"].split() for case_id, row in filed.items() if row["category"]}
     recall = format_share([case_id in found for case_id, codes in labels.items() if codes[0] == code])
-    first = [code in labels[each] for each in found if each in labels][:_FIRST_RESULTS]
+    first = [code in labels[case_id] for case_id in found if case_id in labels][:_FIRST_RESULTS]
     return f"search {words}: finds {recall}; relevant among the first labelled results {format_share(first)}"
 
 
@@ -84,10 +91,16 @@ def _measure_speed(district: District, rows: Sequence[Row]) -> str:
 def _score_automatic_dispatch(
     district: District, groups: Sequence[Sequence[Row]], codes: Mapping[str, str]
 ) -> str:
+    """Report the calls with automatic dispatch on; say how many it dispatches, and how many of them rightly.
+
+    `codes` has the departments' codes by label.
+    """
     district.post("dispatcher", "/automatic-dispatch", {"enabled": True})
-    filed, taken = district.file(groups), None
-    while (latest := district.get("/automatic-dispatch/cases")["items"]) != taken:
-        taken = latest
+    filed = district.file(groups)
+    # Dispatching has finished once the list stops changing.
+    previous = None
+    while (latest := district.get("/automatic-dispatch/cases")["items"]) != previous:
+        previous = latest
         time.sleep(_SETTLED_S)
     leads = {each["case_id"]: each["lead"] for each in latest}
     right = [lead == codes.get(filed[case_id]["label"]) for case_id, lead in leads.items()]

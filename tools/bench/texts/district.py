@@ -93,7 +93,10 @@ class District:
             )
 
     def teach(self, rows: Sequence[Row], heading: str, name_of: Callable[[Row], str]) -> None:
-        """Import rows as history with one more column, and train without waiting for intake's timer."""
+        """Import rows as past cases, and train the suggestions on them without waiting for intake's timer.
+
+        What is to be learned goes into the column `heading`; `name_of` returns its value for a row.
+        """
         sheet = [
             ("案件编号", "问题描述", heading),
             *((f"H{next(self._numbers):08}", row["text"], name_of(row)) for row in rows),
@@ -105,7 +108,8 @@ class District:
                 f"{API}/history/imports", "h.xlsx", content, token=token, **fields
             )
             left, fields["start"] = report["left"], str(report["next_start"])
-        # A training that intake began during the import may end later than this one.
+        # Intake may overwrite the models with a training that it began during the import, so train until
+        # the stored models are those of all examples.
         while True:
             learn_all(self.database)
             time.sleep(READ_AGAIN_S)

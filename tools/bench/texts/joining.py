@@ -31,7 +31,7 @@ _OFFERED_SHARE = 0.8
 
 
 class Outages:
-    """A new district's categories, suggester and danger rules, and one open incident for each supply."""
+    """Simulates a new district, without a cell, that has an outage of each supply, such as water."""
 
     def __init__(self) -> None:
         self._now = datetime.now(UTC)
@@ -53,7 +53,7 @@ class Outages:
         }
 
     def list_joined(self, text: str, category: str | None = None) -> list[Supply]:
-        """Return the supplies whose outage a resident's report would join, if it were the only one."""
+        """Return the supplies whose outage a resident's report would join; each outage is tried by itself."""
         command = ReportCase(
             command_id=uuid4(),
             case_id=uuid4(),

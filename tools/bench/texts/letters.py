@@ -28,7 +28,10 @@ def measure(district: District, letters: Sequence[Row]) -> Iterator[str]:
 
 
 def _group_by_grid(letters: Sequence[Row]) -> Iterator[list[Row]]:
-    """Yield the letters of each grid: at most two of a cluster, among unmarked ones."""
+    """Yield a shuffled list of letters for each grid, until all letters are used.
+
+    Each list has the next two letters of every cluster, and is filled up with letters that have no cluster.
+    """
     random, clusters = Random(0), defaultdict(list)
     for row in random.sample(letters, len(letters)):
         clusters[row["cluster"]].append(row)
@@ -42,6 +45,7 @@ def _group_by_grid(letters: Sequence[Row]) -> Iterator[list[Row]]:
 
 
 def _iter_problems(district: District) -> Iterator[set[str]]:
+    """Yield the case ids of each recurring problem."""
     for offset in count(0, _PAGE):
         page = district.get("/recurring-problems", limit=_PAGE, offset=offset)
         yield from (set(each["case_ids"]) for each in page["items"])
@@ -50,12 +54,16 @@ def _iter_problems(district: District) -> Iterator[set[str]]:
 
 
 def _score_recurring(problems: Sequence[set[str]], filed: Mapping[str, Row]) -> str:
-    """Compare each marked cluster with the one problem that has most of its letters."""
+    """Score the recurring problems that were found, each a set of case ids, against the letters' clusters.
+
+    Each cluster is compared with the one problem that has most of its letters.
+    """
     recalled: list[bool] = []
     precise: list[bool] = []
     for cluster in {row["cluster"] for row in filed.values()} - {""}:
         own = {case_id for case_id, row in filed.items() if row["cluster"] == cluster}
-        _, best = max(((len(each & own), each) for each in problems if each & own), default=(0, set[str]()))
+        overlaps = [(len(problem & own), problem) for problem in problems if problem & own]
+        _, best = max(overlaps, default=(0, set[str]()))
         recalled += (each in best for each in own)
         precise += (each in own for each in best)
     recall, precision = format_share(recalled), format_share(precise)

@@ -152,6 +152,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
 
 
 def _check_positions(case: FinalCase) -> Iterator[Violation]:
+    """Yield a violation unless the timeline is numbered from 1 to the case's version, in order of time."""
     positions = [line.position for line in case.life]
     if positions != list(range(1, len(positions) + 1)) or case.version != len(positions):
         found = ", ".join(map(str, positions))
@@ -162,9 +163,15 @@ def _check_positions(case: FinalCase) -> Iterator[Violation]:
 
 
 def _check_steps(case: FinalCase) -> Iterator[Violation]:
+    """Replay a case's timeline, and yield each step that the life cycle does not allow.
+
+    A step that the same order or cycle has had before is doubled if it is not allowed or may happen only
+    once. The cycle may rise only where a step begins one, and the timeline must end in the case's state.
+    """
     state, cycle, seen = "", 1, set()
     for line in case.life:
-        key = (line.step, line.detail.get("order_id") or line.cycle)
+        order_or_cycle = line.detail.get("order_id") or line.cycle
+        key = (line.step, order_or_cycle)
         step = f"from {state or 'nothing'} by {line.step} to {line.state} at position {line.position}"
         allowed = line.state in _list_allowed_states(state, line)
         if key in seen and (not allowed or line.step in _ONCE_PER_ORDER):
@@ -182,7 +189,10 @@ def _check_steps(case: FinalCase) -> Iterator[Violation]:
 
 
 def _list_allowed_states(state: str, line: Line) -> list[str]:
-    """Return the states allowed after a timeline line; a late fact or a reminder keeps the current state."""
+    """Return the states that may follow `state` by a timeline line; `state` is empty before the report.
+
+    A late fact, a reminder or an addition to a procedure's record keeps the state.
+    """
     if line.late or (line.step in (*_REMINDERS, *_RECORDS) and state):
         return [state]
     return TRANSITIONS.get(state, {}).get(line.step, "").split(" or ")
@@ -193,7 +203,10 @@ def _begins_cycle(line: Line) -> bool:
 
 
 def _check_outcomes(case: FinalCase) -> Iterator[Violation]:
-    """Yield a violation if a case has different outcomes; a repeated outcome counts as a repeated step."""
+    """Yield a violation if a case was ended in two ways, e.g. merged and refused, with no restore between.
+
+    The same ending twice is left to `_check_steps`.
+    """
     ends: dict[str, None] = {}
     for line in case.life:
         if line.step in _RESTORATIONS:

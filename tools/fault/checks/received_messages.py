@@ -9,7 +9,7 @@ from tools.fault.checks.violations import Kind, Violation
 from tools.fault.history import ReceivedMessage
 
 # Sent to one department only: the versions of an order that do not concern it are left out.
-_TO_ONE = "department."
+_TO_ONE_DEPARTMENT = "department."
 _REPLY = "department.reply."
 _ORDER = "department.order."
 _OFFERED = "department.order.offered."
@@ -34,7 +34,7 @@ def check(run: RecordedRun) -> Iterator[Violation]:
         first = owners.setdefault(each.event_id, each)
         if _get_comparable_fields(first) != _get_comparable_fields(each):
             yield Violation(Kind.DOUBLED, f"event {each.event_id} was received with two contents")
-        elif first.department != each.department and each.type.startswith(_TO_ONE):
+        elif first.department != each.department and each.type.startswith(_TO_ONE_DEPARTMENT):
             both = f"{first.department} and {each.department}"
             yield Violation(Kind.DOUBLED, f"event {each.event_id} to one department was received by {both}")
         # A repeat under the same id is dropped by its reader: only the first delivery counts.
@@ -47,10 +47,10 @@ def check(run: RecordedRun) -> Iterator[Violation]:
     for stream, events in streams.items():
         yield from _check_gaps(stream, list(events.values()))
     for stream, events in lasting.items():
-        yield from _check_order(stream, list(events.values()))
+        yield from _check_sequence_order(stream, list(events.values()))
         # After a restore, all orders are offered again, as after a reconcile.
         reconciled = bool(run.restores) or any(client.endswith(stream.department) for client in reconciling)
-        yield from _check_forks(stream, list(events.values()), reconciled=reconciled)
+        yield from _check_reused_sequences(stream, list(events.values()), reconciled=reconciled)
 
 
 def _find_unknown_orders(run: RecordedRun) -> Iterator[Violation]:
@@ -95,7 +95,7 @@ def _get_comparable_fields(message: ReceivedMessage) -> tuple[object, ...]:
     )
 
 
-def _check_order(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Violation]:
+def _check_sequence_order(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Violation]:
     highest = 0
     for event in events:
         if event.sequence < highest:
@@ -104,13 +104,20 @@ def _check_order(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Vio
 
 
 def _check_gaps(stream: _Stream, events: list[ReceivedMessage]) -> Iterator[Violation]:
-    to_all = {event.sequence for event in events if not event.type.startswith(_TO_ONE)}
+    """Yield a violation if a sequence number is missing among the events that go to all departments.
+
+    Messages to one department are left out: it never receives the versions of an order that concern others.
+    """
+    to_all = {event.sequence for event in events if not event.type.startswith(_TO_ONE_DEPARTMENT)}
     missing = sorted(set(range(1, max(to_all, default=0))) - to_all)
     if missing:
         yield _make_ordering_violation(stream, f"never received {', '.join(map(str, missing))}")
 
 
-def _check_forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: bool) -> Iterator[Violation]:
+def _check_reused_sequences(
+    stream: _Stream, events: list[ReceivedMessage], *, reconciled: bool
+) -> Iterator[Violation]:
+    """Yield a violation for each sequence number that came with two event ids, except valid repeats."""
     by_sequence: dict[int, ReceivedMessage] = {}
     for event in events:
         before = by_sequence.setdefault(event.sequence, event)
@@ -123,7 +130,11 @@ def _check_forks(stream: _Stream, events: list[ReceivedMessage], *, reconciled: 
 
 
 def _is_repeat(before: ReceivedMessage, event: ReceivedMessage, *, reconciled: bool) -> bool:
-    """Whether a reused sequence number is a valid repeat: a resent answer, or offers after a reconcile."""
+    """Whether two events may share a sequence number.
+
+    They may if the same reply was sent again. After a reconcile they also may if both are about the same
+    order and one of them is its offer, because a reconcile offers orders again.
+    """
     if before.type == event.type and event.type.startswith(_REPLY):
         return True
     same = (before.case_id, before.order_id) == (event.case_id, event.order_id)

@@ -35,12 +35,11 @@ class Op(NamedTuple):
         """
         outcomes = [each for each in self.entries if each.outcome is not Outcome.INVOKE]
         answered = {each.attempt for each in outcomes}
-        return bool(outcomes) and all(
-            each.outcome is Outcome.FAIL and each.status < _SERVER_ERROR
-            if each.outcome is not Outcome.INVOKE
-            else each.attempt in answered
-            for each in self.entries
+        are_all_answered = all(each.attempt in answered for each in self.entries)
+        are_all_refusals = all(
+            each.outcome is Outcome.FAIL and each.status < _SERVER_ERROR for each in outcomes
         )
+        return bool(outcomes) and are_all_answered and are_all_refusals
 
     @property
     def answers(self) -> tuple[str, ...]:
@@ -56,7 +55,11 @@ class Op(NamedTuple):
 
 @dataclass(frozen=True)
 class RecordedRun:
-    """Everything that is checked, with an index for each kind of lookup."""
+    """What a run has recorded, with an index for each kind of lookup.
+
+    `entries` are the clients' requests and responses, `received` the messages that reached departments, and
+    `state` is what the API showed at the end.
+    """
 
     entries: tuple[Entry, ...]
     received: tuple[ReceivedMessage, ...]

@@ -37,6 +37,7 @@ def count_missing_numbers(run: RecordedRun) -> int:
 
 
 def _check_accepted(op: Op, run: RecordedRun) -> Iterator[Violation]:
+    """Yield a violation unless an accepted report was answered with its own case, and that case has ended."""
     yield from _check_responses(op, run)
     if len(op.answers) > 1:
         yield Violation(Kind.DOUBLED, f"report {op.name} was answered with {' and '.join(op.answers)}")
@@ -47,7 +48,7 @@ def _check_accepted(op: Op, run: RecordedRun) -> Iterator[Violation]:
 
 
 def _check_responses(op: Op, run: RecordedRun) -> Iterator[Violation]:
-    """Yield a violation for each response that names no case or the wrong case."""
+    """Yield a violation if a report's responses name no case, or one that is missing, foreign or unlisted."""
     if not op.answers:
         yield Violation(Kind.FALSE_201, f"report {op.name} was accepted without naming a case")
     for case_id in op.answers:

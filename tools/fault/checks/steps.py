@@ -56,14 +56,17 @@ def count_unrequested(run: RecordedRun) -> int:
 
 
 def _was_step_taken(op: Op, run: RecordedRun) -> bool:
+    """Whether the final state shows the effect of an operation on its case."""
     case = run.cases.get(op.case_id)
     if case is None:
         return False
     if op.action != _HAND_IN:
         return any(line.step in _STEPS_OF[op.action] for line in case.life if line.kind != "timer")
     orders = run.orders_of.get(case.case_id, [])
-    # A result is visible only after a completion names it.
-    return any(order.result_id for order in orders) or not any(order.completed_at for order in orders)
+    has_result = any(order.result_id for order in orders)
+    is_completed = any(order.completed_at for order in orders)
+    # A result is visible only once its order is completed; until then it is assumed to be there.
+    return has_result or not is_completed
 
 
 def _check_orders_against_timelines(run: RecordedRun) -> Iterator[Violation]:
@@ -98,6 +101,7 @@ def _iter_offer_lines(case: FinalCase) -> Iterator[Line]:
 
 
 def _check_single_order(case: FinalCase, orders: list[FinalOrder]) -> Iterator[Violation]:
+    """Yield a violation for each cycle with several orders that were neither returned nor recalled."""
     active = [order.cycle for order in orders if order.state not in ("returned", "recalled")]
     for cycle in dict.fromkeys(active):
         if active.count(cycle) > 1:
@@ -108,13 +112,18 @@ def _check_single_order(case: FinalCase, orders: list[FinalOrder]) -> Iterator[V
 def _compare_order_with_timeline(
     case: FinalCase, order: FinalOrder, recorded: set[tuple[str, str]]
 ) -> Iterator[Violation]:
+    """Yield a violation for each step that only the order or only the case's timeline shows.
+
+    `recorded` has the order id and the step of each line of the timeline.
+    """
     happened = {
         "work_order.offered": True,
         "work_order.signed": order.signed_at is not None,
         "work_order.completed": order.completed_at is not None,
     }
     for step, done in happened.items():
-        if done != ((order.order_id, step) in recorded):
+        is_in_timeline = (order.order_id, step) in recorded
+        if done != is_in_timeline:
             side = "its order" if done else "its timeline"
             yield Violation(Kind.LOST, f"case {case.case_id}: only {side} has {step}")
 

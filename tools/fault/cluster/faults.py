@@ -19,7 +19,11 @@ _FAILOVER_S = 120.0
 
 @dataclass
 class LostNode(ABC):
-    """Takes away the node with the most clients, and keeps it away until the other two have delivered."""
+    """A fault that takes away the broker node with the most clients.
+
+    The node stays away at least until an order has reached a department through the other two, or that wait
+    has timed out.
+    """
 
     name: str
     cluster: Cluster

@@ -24,9 +24,10 @@ _WHOLE_S, _PAUSE_S = 240.0, 2.0
 
 
 class Cluster:
-    """The nodes and the links to them. Data of an earlier cluster in the folder are deleted.
+    """Three RabbitMQ nodes, with a proxy on each link between them and to their clients.
 
-    With another `address` of this machine, clients connect to the nodes there, without a proxy.
+    The data of an earlier cluster in `folder` is deleted. If `address` is another address of this machine
+    than the loopback, clients connect to the nodes there, without a proxy.
     """
 
     def __init__(self, folder: Path, *, address: str = LOOPBACK) -> None:
@@ -41,7 +42,7 @@ class Cluster:
         self._proxies = Proxies()
 
     def environment(self) -> dict[str, str]:
-        """Return the variables that name every node to a cell."""
+        """Return the environment variables that make a cell use all of these nodes."""
         ports = [
             self._proxies.port(_name_client_link(node)) if self._address == LOOPBACK else node.ports["amqp"]
             for node in self.nodes
@@ -62,6 +63,7 @@ class Cluster:
             for node in self.nodes:
                 stack.callback(node.close)
                 node.configure([each.name for each in self.nodes])
+            # Each node looks its peers up in its own epmd, which is given the port of the link's proxy.
             for node, peer in permutations(self.nodes, 2):
                 port = self._proxies.port(_name_peer_link(node, peer))
                 stack.enter_context(epmd.register(node.ports["epmd"], node=peer.name, port=port))
@@ -106,9 +108,9 @@ class Cluster:
 
 
 def _sees_all(node: ClusterNode) -> bool:
-    return (
-        sum(bool(each["running"]) and not each.get("partitions") for each in node.listing("nodes")) == NODES
-    )
+    """Whether this node lists every node of the cluster as running, without a partition."""
+    healthy = [each for each in node.listing("nodes") if each["running"] and not each.get("partitions")]
+    return len(healthy) == NODES
 
 
 def _make_node_folder(path: Path, cookie: str) -> Cell:

@@ -92,6 +92,7 @@ class DepartmentClient:
 
 
 def _read_in_reply_to(message: Inbound) -> UUID:
+    """Return the id of the message that this one answers; the nil UUID if it is no answer."""
     message_id = json.loads(message.body)["data"].get("in_reply_to")
     return UUID(message_id) if message_id else UUID(int=0)
 
@@ -168,7 +169,7 @@ class Floods:
         """Send all messages."""
         self._code = pick_idle(target)
         with closing(DepartmentClient(target, self._code)) as client:
-            # Afterwards, the broker would answer the subscription only once it has taken the whole flood.
+            # Subscribe first: later, the broker would confirm it only after it has read the whole flood.
             client.subscribe()
             self._unanswered = {client.publish(SignOrder(order_id=uuid4())) for _ in range(_FLOOD)}
             # Departments have no publisher confirms, so it stays connected until it has the answers.
@@ -230,6 +231,7 @@ def _list_forbidden_operations(code: str) -> tuple[Operation, ...]:
 
 
 def _is_refused(url: str, operation: Operation) -> bool:
+    """Return whether the broker denies an operation on a new connection; other errors are no refusal."""
     connection = connect(url)
     try:
         operation(open_channel(connection))

@@ -70,10 +70,11 @@ def list_link_faults(random: Random) -> list[Fault]:
     """
     others = [process for process in PROCESSES if process != WITHOUT_DATABASE]
     random.shuffle(others)
+    to_postgres = others[: len(LINK_FAILURES)]
     to_broker = [WITHOUT_DATABASE, *others[len(LINK_FAILURES) :]]
     random.shuffle(to_broker)
     return [
         BrokenLink(failure, process, server)
-        for server, processes in (("broker", to_broker), ("postgres", others[: len(LINK_FAILURES)]))
+        for server, processes in (("broker", to_broker), ("postgres", to_postgres))
         for failure, process in zip(LINK_FAILURES, processes, strict=True)
     ]

@@ -28,7 +28,10 @@ _CONFIRM_S, _POLL_S = 10.0, 0.05
 
 @dataclass
 class Poisoned:
-    """One poison message among valid ones in the same queue."""
+    """A message that a service cannot process, published between valid events, the bystanders.
+
+    The service must park the message and apply the bystanders. `kind` is a key of `KINDS`.
+    """
 
     kind: str
     component: str = MESSAGE

@@ -23,7 +23,7 @@ _FROZEN_S = 15.0
 
 
 def get_component(process: str) -> str:
-    """Return the component of the fault matrix that a process belongs to."""
+    """Return the `Fault.component` of a process: `relay`, `gateway`, or `service` for all others."""
     return process if process in (RELAY, GATEWAY) else "service"
 
 

@@ -129,7 +129,11 @@ class MemoryAlarm:
 
 @dataclass
 class EndedBackend:
-    """One service's PostgreSQL backend is terminated, or killed, which restarts the whole server."""
+    """The end of the PostgreSQL process that serves one connection of a service.
+
+    With `is_killed` it gets SIGKILL, which makes the whole server restart. Otherwise it is terminated
+    cleanly.
+    """
 
     is_killed: bool
     component: str = POSTGRES
@@ -197,6 +201,7 @@ def _connect_as_superuser(target: Target) -> psycopg.Connection:
 
 
 def _find_backends(connection: psycopg.Connection, target: Target, services: Sequence[str]) -> list[int]:
+    """Return the pids of the PostgreSQL processes that serve these services' connections."""
     names = [target.servers.databases.name(service) for service in services]
     query = "SELECT pid FROM pg_stat_activity WHERE usename = ANY(%s) AND datname = ANY(%s)"
     return [row[0] for row in connection.execute(query, (names, names))]

@@ -108,13 +108,13 @@ class Department:
             overdue_answers = {
                 key: sent for key, sent in self._unanswered.items() if now - sent.at > sent.repeat_after_s
             }
-            overdue = any(now - since > RECONCILE_AFTER_S for since in self._expected.values())
+            is_order_overdue = any(now - since > RECONCILE_AFTER_S for since in self._expected.values())
         for key, sent in overdue_answers.items():
             # It may have been answered while the others were repeated.
             if key in self._unanswered:
                 sent.at, sent.attempt = now, sent.attempt + 1
                 self._publish(sent)
-        if reconciles and overdue and now - self._reconciled > RECONCILE_AFTER_S:
+        if reconciles and is_order_overdue and now - self._reconciled > RECONCILE_AFTER_S:
             self._reconciled = now
             self._send(Reconcile.type, {"order_id": str(uuid4()), "case_id": ""}, {})
 
@@ -162,6 +162,10 @@ class Department:
             self._on_offered(order)
 
     def _handle_answer(self, data: Order, *, accepted: bool) -> None:
+        """Record the system's answer to a sent message, and call `on_signed` if it accepts a signature.
+
+        A repeated message may be answered twice; the second answer is ignored.
+        """
         with self._lock:
             sent = self._unanswered.pop(data["in_reply_to"], None)
         if sent is None:

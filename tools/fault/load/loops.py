@@ -89,7 +89,7 @@ class Loops:
         self._key_suffix = ""
         self._pace = REST
         self._tasks: SimpleQueue[Task] = SimpleQueue()
-        self._seen: set[str] = set()
+        self._queued_for_check: set[str] = set()
         self._stopped = threading.Event()
         self._active = threading.Event()
         self._active.set()
@@ -107,11 +107,12 @@ class Loops:
             thread.start()
 
     def take_over(self, cases: Sequence[Case], *, number: int) -> None:
-        """Continue cases of an earlier run after `start`; new reports are numbered from `number`.
+        """Continue the unfinished `cases` of an earlier run that sent `number` reports.
 
         Only return visits and archiving have to be queued here: departments are offered their orders again,
         and grid workers find their checks in a list.
         """
+        # Earlier reports that are not continued count as rejected, so that `tally.alive` leaves them out.
         self.tally.reported, self.tally.rejected = number, number - len(cases)
         # Results have another photo and time than those of the earlier run, so they need other keys.
         self._key_suffix = f"-{number}"
@@ -199,7 +200,8 @@ class Loops:
         try:
             task(client)
         except RefusedError as error:
-            step = str(error).partition(":")[0].rpartition("/")[2]
+            path = str(error).partition(":")[0]
+            step = path.rpartition("/")[2]
             with self._lock:
                 self.tally.refused[f"{step}: {error.status} {error.code}"] += 1
         except GivenUpError:
@@ -219,8 +221,8 @@ class Loops:
 
     def _queue_checks(self, cases: list[Case]) -> None:
         for case in cases:
-            if case["case_id"] not in self._seen:
-                self._seen.add(case["case_id"])
+            if case["case_id"] not in self._queued_for_check:
+                self._queued_for_check.add(case["case_id"])
                 self._tasks.put(lambda client, case=case: self._check_result(client, case))  # type: ignore[misc]
 
     def _repeat_messages(self) -> None:
@@ -255,7 +257,7 @@ class Loops:
         if (accepted_at := self.tally.accepted.get(order["case_id"])) is not None:
             self._on_delivery(accepted_at)
         department = self._departments[CATEGORIES[order["category"]]]
-        self._tasks.put(lambda _tries: department.sign(order))
+        self._tasks.put(lambda _client: department.sign(order))
 
     def _on_order_signed(self, order: Case) -> None:
         self._tasks.put(lambda client: self._hand_in_result(client, order))

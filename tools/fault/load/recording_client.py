@@ -100,6 +100,7 @@ class RecordingClient:
         self._client.close()
 
     def _post_once(self, request: Request, attempt: int) -> Answer:
+        """Send one attempt, and record its start and outcome. A ValueError means invalid JSON."""
         self._write_entry(request, Outcome.INVOKE, attempt)
         began = time.monotonic()
         try:

@@ -21,7 +21,9 @@ RESIDENTS = Residents(KNOWN, persons=3_000, in_community=1_000)
 
 def test_a_case_at_a_flat_names_somebody_who_lives_there() -> None:
     random, homes = Random(0), {derive_person_id(n): home for n, home in enumerate(RESIDENTS.homes)}
-    cases = [RESIDENTS.name_in(each, random) for each in Reports(2_000, KNOWN, until=datetime.now(UTC))]
+    cases = [
+        RESIDENTS.link_to_resident(each, random) for each in Reports(2_000, KNOWN, until=datetime.now(UTC))
+    ]
     at_flats = [each for each in cases if each.place.household]
     assert {each.has_papers for each in at_flats if each.place.community == COMMUNITY} == {True, False}
     for case in at_flats:
