@@ -27,8 +27,8 @@ _PATIENCE_S = 600
 def repeat_marks(database: Database, marks: Mapping[UUID, str]) -> int:
     """Mark cases as confidential again where a restore has lost the mark; return how many.
 
-    `marks` has the role that set each mark. A reporter's mark is repeated even if the restored case is
-    confidential by another role's mark.
+    `marks` has the role that marked each case, by case id. A reporter's mark is repeated even if another
+    role has marked the restored case.
     """
     with database.reading() as connection:
         found = CaseStore.find(connection, marks.keys())

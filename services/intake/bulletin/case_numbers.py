@@ -34,7 +34,7 @@ def drop_private(connection: Connection, stored: Bulletin) -> Bulletin:
     cited += [case for row in stored.overdue.rows for case in row.cases]
     private = find_private(connection, {each.case_id for each in cited if each})
 
-    def clean[Row: (BulletinPlace, BulletinProblem)](rows: tuple[Row, ...]) -> tuple[Row, ...]:
+    def drop_examples[Row: (BulletinPlace, BulletinProblem)](rows: tuple[Row, ...]) -> tuple[Row, ...]:
         return tuple(
             replace(each, example=None) if each.example and each.example.case_id in private else each
             for each in rows
@@ -46,8 +46,8 @@ def drop_private(connection: Connection, stored: Bulletin) -> Bulletin:
     )
     return replace(
         stored,
-        estates=clean(stored.estates),
-        villages=clean(stored.villages),
-        problems=clean(stored.problems),
+        estates=drop_examples(stored.estates),
+        villages=drop_examples(stored.villages),
+        problems=drop_examples(stored.problems),
         overdue=replace(stored.overdue, rows=overdue),
     )

@@ -32,7 +32,8 @@ def set_weights(message: SetWeights, uow: UnitOfWork) -> AssessmentReceipt:
 def freeze_month(message: FreezeMonth, uow: UnitOfWork) -> AssessmentReceipt:
     """锁定: store a month's bulletin, so that it stops changing. Raises: Forbidden, Invalid, Conflict.
 
-    With `as_before`, the bulletin from the month's last freezing is kept instead, which undoes an unfreezing.
+    The message brings the bulletin as it was just computed. With `as_before`, the one from the month's last
+    freezing is kept instead, which undoes an unfreezing.
     """
     inspector = _require_inspector(uow)
     month = message.month
@@ -42,9 +43,10 @@ def freeze_month(message: FreezeMonth, uow: UnitOfWork) -> AssessmentReceipt:
     earlier = uow.store(FrozenMonths).get(month)
     if current.frozen_at is not None or (earlier is not None and earlier.is_frozen):
         raise Conflict(_DONE)
-    stored = (
-        earlier.bulletin if earlier and message.as_before else replace(current, frozen_at=uow.now, freezes=())
-    )
+    if earlier and message.as_before:
+        stored = earlier.bulletin
+    else:
+        stored = replace(current, frozen_at=uow.now, freezes=())
     return _save(uow, month, earlier, stored, FreezeStep(frozen=True, at=uow.now, by=inspector))
 
 

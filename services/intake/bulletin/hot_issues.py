@@ -89,9 +89,17 @@ def _build_place(reading: Reading, place: HotPlace, reports: Sequence[sa.Row[Any
 
 
 def _select_problems(reading: Reading) -> Query:
-    """Select the problems with the most reports in the period, counting no report after it."""
-    members, figures_of, count, mode = select_members(), models.cases.c, sa.func.count(), sa.func.mode()
+    """Select the recurring problems with the most reports in the period, as rows for `_build_problem`.
+
+    `new` counts a problem's reports in the period, and `cases` all of them up to the period's end. Its
+    community, category and lead are the commonest among those. Private cases do not count.
+    """
+    members = select_members()
     member = members.c
+    figures = models.cases.c
+    count = sa.func.count()
+    commonest = sa.func.mode().within_group
+    # The limit makes PostgreSQL look each case up by its id.
     found = sa.select(ELIGIBLE).where(ELIGIBLE.c.case_id == member.case_id).limit(inline(1)).lateral("found")
     case = found.c
     is_new = case.reported_at >= sa.bindparam("since")
@@ -100,29 +108,28 @@ def _select_problems(reading: Reading) -> Query:
     # The example is the period's earliest report, but a merged one only if there is no other.
     main_first = aggregate_order_by(case.case_id, case.aside_at.is_not(None), case.reported_at, case.case_id)
     examples = sa.func.array_agg(main_first).filter(is_new, case.category.is_not(None))
+    # An estate that a single report names could point to its reporter.
+    most_name_an_estate = sa.func.count(estates.c.name) * 2 > count
     page = (
         sa.select(
             member.problem_id,
             member.status,
-            # An estate that a single report names could point to its reporter.
-            sa.case((sa.func.count(estates.c.name) * 2 > count, mode.within_group(estates.c.name))).label(
-                "estate"
-            ),
-            mode.within_group(case.community).label("community"),
-            mode.within_group(case.category).label("category"),
-            mode.within_group(sa.func.nullif(unit, inline(REST))).label("lead"),
+            sa.case((most_name_an_estate, commonest(estates.c.name))).label("estate"),
+            commonest(case.community).label("community"),
+            commonest(case.category).label("category"),
+            commonest(sa.func.nullif(unit, inline(REST))).label("lead"),
             sa.func.min(case.reported_at).label("first_at"),
             count.label("cases"),
             new.label("new"),
             count.filter(case.closed_at.is_(None), case.aside_at.is_(None)).label("open"),
-            count.filter(figures_of.reworked > inline(0)).label("reworked"),
+            count.filter(figures.reworked > inline(0)).label("reworked"),
             sa.type_coerce(examples, sa.ARRAY(sa.Uuid))[1].label("example_id"),
             # The number of problems before the limit is applied.
             count.over().label("problem_count"),
         )
         .join_from(members, found, sa.true())
         .outerjoin(estates, estates.c.case_id == case.case_id)
-        .outerjoin(models.cases, figures_of.case_id == case.case_id)
+        .outerjoin(models.cases, figures.case_id == case.case_id)
         .where(member.status.is_distinct_from(inline(ProblemStep.DISMISSED)))
         .where(member.problem_id == sa.any_(array_of(_select_recent_problems())))
         .where(~case.is_private, case.reported_at < sa.bindparam("until"))
@@ -141,7 +148,8 @@ def _select_problems(reading: Reading) -> Query:
 
 def _select_recent_problems() -> Query:
     """Select the problems with a report in the period, without looking up the older cases of any."""
-    member, at = select_members().c, cases.c.reported_at
+    member = select_members().c
+    at = cases.c.reported_at
     of_period = sa.select(cases.c.case_id).where(at >= sa.bindparam("since"), at < sa.bindparam("until"))
     has_report = sa.func.bool_or(member.case_id.in_(of_period.correlate(None)))
     return sa.select(member.problem_id).group_by(member.problem_id).having(has_report)

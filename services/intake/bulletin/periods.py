@@ -25,9 +25,13 @@ def find_compared(period: Period, *, today: date) -> tuple[Period, Period]:
     since, until = period
     length = until - since
     months = count_months(period)
-    before = Period(add_months(since, -months) if months else since - length, since)
-    first = since - 52 * _WEEK if length == _WEEK else add_months(since, -12)
-    last_year = Period(first, add_months(first, months) if months else first + length)
+    year_ago = since - 52 * _WEEK if length == _WEEK else add_months(since, -12)
+    if months:
+        before = Period(add_months(since, -months), since)
+        last_year = Period(year_ago, add_months(year_ago, months))
+    else:
+        before = Period(since - length, since)
+        last_year = Period(year_ago, year_ago + length)
     if period.last <= today:
         return before, last_year
     passed = timedelta(days=max(0, (today - since).days + 1))

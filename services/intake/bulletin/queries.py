@@ -137,12 +137,12 @@ def _read_current_units(reading: Reading) -> Units:
 
 def _list_changes(reading: Reading, stored: Bulletin) -> tuple[ChangedResults, ...]:
     """Return the stored and the present results of the district and each unit, where they differ."""
-    rows = list_rows(stored.units)
+    frozen = list_rows(stored.units)
     current = list_rows(_read_current_units(reading))
     empty = compute_results({})
-    was = {WHOLE_DISTRICT: stored.results} | {each.code: each.results for each in rows}
+    was = {WHOLE_DISTRICT: stored.results} | {each.code: each.results for each in frozen}
     now = {WHOLE_DISTRICT: _read_district(reading)} | {each.code: each.results for each in current}
-    names = {WHOLE_DISTRICT: stored.district} | {each.code: each.name for each in (*current, *rows)}
+    names = {WHOLE_DISTRICT: stored.district} | {each.code: each.name for each in (*current, *frozen)}
     compared = (
         ChangedResults(code=code, name=names[code], was=was.get(code, empty), now=now.get(code, empty))
         for code in was | now

@@ -70,7 +70,10 @@ def build_units(
     weights: Weights | None,
     minimum_volume: int,
 ) -> Units:
-    """Return the three tables of units. A street's villages get no scores."""
+    """Sort the units into the tables of bureaus, streets and villages, and add them up.
+
+    Villages get no scores. `rest` has the results of the cases that count for no unit.
+    """
     tables = {
         group.value: build_table(
             (each for each in rows if each.group is group),
@@ -80,7 +83,8 @@ def build_units(
         for group in UnitGroup
     }
     total = add_results((rest, *(each.total for each in tables.values())))
-    # A case that moved on after a missed deadline counts for both units, but once for the district.
+    # How many more deadlines the units have than the district: a case that changed hands after a missed
+    # deadline counts for both units, but once for the district.
     timed_again = total.on_time.denominator - district.on_time.denominator
     return Units(**tables, rest=rest, total=total, timed_again=timed_again)
 

@@ -73,7 +73,7 @@ def read_overdue(reading: Reading) -> Overdue:
     A case counts for its lead if it is late, and for every department that was overdue when it gave the case
     up. Its case number is listed only under its present lead, and never if the case is private.
     """
-    # This compares one case's counters: it has fallen due, but was not answered on time.
+    # A single case's counters are 0 or 1, so this says that it has fallen due and was not answered on time.
     is_late = add_counters(("fell_due", OVERDUE), reading.now) > f.on_time
     community = reading.places.build_community(f.grid, f.community)
     query = (

@@ -53,8 +53,9 @@ def read_inflow(reading: Reading, without_unit: Mapping[str, int]) -> Inflow:
 
     `without_unit` has the counters of the cases that count for no unit, such as those settled on the spot.
     """
-    valid, invalid, sources = Counter[str](), Counter[str](), Counter[Source]()
-    ticket_sources, kinds = Counter[str](), Counter[str]()
+    valid, invalid = Counter[str](), Counter[str]()  # by the state of the case
+    sources = Counter[Source]()
+    ticket_sources, kinds = Counter[str](), Counter[str]()  # by the labels on the city's tickets
     found = execute_unprepared(reading.connection, _INFLOW, reading.period._asdict())
     for is_valid, state, reported_by, ticket_source, kind, count in found:
         if not is_valid:
@@ -95,7 +96,7 @@ def read_groups(reading: Reading, before: Period) -> dict[Scope, tuple[GroupVolu
     for scope in (Scope.CATEGORY, Scope.COMMUNITY):
         now, earlier = (_count_reported(reading, scope, each) for each in periods)
         # A group without cases in this period gets a row too, if it has any other count.
-        codes = Counter({code: now[code] for code in (*now, *earlier, *homes[scope])})
+        reported = Counter({code: now[code] for code in (*now, *earlier, *homes[scope])})
         found[scope] = tuple(
             GroupVolume(
                 code=code,
@@ -105,7 +106,7 @@ def read_groups(reading: Reading, before: Period) -> dict[Scope, tuple[GroupVolu
                 households=homes[scope].get(code, 0),
                 households_before=homes_before[scope].get(code, 0),
             )
-            for code in _sort_by_count(codes, REST)
+            for code in _sort_by_count(reported, REST)
         )
     return found
 
@@ -124,6 +125,7 @@ def _count_reported(reading: Reading, scope: Scope, period: Period) -> Counter[s
 
 
 def _list_labels(counts: Counter[str]) -> tuple[LabelCount, ...]:
+    """Return the labels of tickets with their counts: the commonest first, and the empty label last."""
     return tuple(LabelCount(label=each, reported=counts[each]) for each in _sort_by_count(counts, ""))
 
 

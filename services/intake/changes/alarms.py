@@ -26,11 +26,12 @@ def raise_alarm(event: WatchEscalated, uow: UnitOfWork) -> None:
     Raises: UnknownGrid, which parks the event.
     """
     if uow.store(CaseStore).get(event.case_id) is not None:
-        return
+        return  # This alarm has its case already.
     for case_id in reversed(event.earlier_cases or ()):
         case = _load_main_case(case_id, uow)
         if case is not None and _is_being_answered(case, event):
             save(steps.note_alarm_news(case, AlarmNews.MISSED_AGAIN, by=None, now=uow.now), uow)
+            # The watch has chosen an id for a new case, and must learn that the earlier case is used instead.
             joined = AlarmJoined(commitment_id=event.commitment_id, case_id=case_id, unused_id=event.case_id)
             subject = f"alarm:{event.case_id}"
             uow.outbox.event(joined, subject=subject, sequence=1, ordering_key=subject)

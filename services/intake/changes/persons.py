@@ -88,9 +88,10 @@ def note_absence(case: Case, absence: Absence, uow: UnitOfWork) -> Case:
 
 
 def _resume_wait(case: Case, uow: UnitOfWork) -> None:
+    """Let a case wait again for a reporter who is back, if their absence had ended that wait."""
     if resumed := steps.resume_wait(case, uow.store(Timeline).timeline_of(case), now=uow.now):
         save(resumed, uow)
-        # A step starts its time limit afresh, but this one runs from when the wait began.
+        # Saving has started a new time limit. Replace it with one that runs from when the wait first began.
         uow.store(WaitStore).put(case.case_id, start_wait(resumed.case, uow.store(WorkingYears).calendar))
 
 

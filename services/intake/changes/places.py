@@ -131,13 +131,13 @@ def _map_dissolved_communities(changes: list[GridChange], uow: UnitOfWork) -> di
     found = {}
     for code in {each.community_before for each in changes}:
         place = uow.store(PlaceStore).get(code)
-        if place is None or place.valid_to is None or to_local_day(uow.now) < place.valid_to:
+        dissolved_on = place.valid_to if place else None
+        if dissolved_on is None or to_local_day(uow.now) < dissolved_on:
             continue
-        grids = (
-            each.grid for each in changes if each.community_before == code and each.day == place.valid_to
-        )
+        grids = (each.grid for each in changes if each.community_before == code and each.day == dissolved_on)
         # With `date.max`, each grid is followed through all later changes, to its last community.
-        heirs = (find_community_on(each, date.max, changes)[1] or code for each in grids)
+        last_places = (find_community_on(each, date.max, changes) for each in grids)
+        heirs = (community or code for _grid, community in last_places)
         if area := find_area(uow, _find_common_place(heirs, uow) or code):
             found[code, code] = area
     return found
@@ -148,6 +148,7 @@ def _find_common_place(codes: Iterable[str], uow: UnitOfWork) -> str | None:
     paths = [list_codes_around(uow, code) for code in codes]
     if not paths:
         return None
+    # A path leads upwards from its place, so the first code that is on all paths is the narrowest.
     return next((code for code in paths[0] if all(code in path for path in paths)), None)
 
 

@@ -93,16 +93,18 @@ def resume_wait(case: Case, timeline: Sequence[Entry], *, now: datetime) -> Outc
     Returns None unless the case's latest change of state cut such a wait short because of the absence.
     """
     row = find_timer_row(case, Step.RESUME_WAIT, now)
-    # The entries that changed the case's state.
-    entered = [next(run) for _, run in groupby(timeline, key=attrgetter("state"))]
-    if row is None or not entered or not _was_cut_short(entered[-1]):
+    # Of each run of entries with the same state, the first is the one that changed the state.
+    transitions = [next(run) for _, run in groupby(timeline, key=attrgetter("state"))]
+    latest = transitions[-1] if transitions else None
+    if row is None or latest is None or not _was_cut_short(latest):
         return None
     # A wait that was resumed before still counts from its first start.
     began = next(
-        each for each in reversed(entered) if each.state == row.target and each.step != Step.RESUME_WAIT
+        each for each in reversed(transitions) if each.state == row.target and each.step != Step.RESUME_WAIT
     )
     changes = {}
-    if entered[-1].step == Step.RETURN_TO_WINDOW and (application := get_application(case)):
+    if latest.step == Step.RETURN_TO_WINDOW and (application := get_application(case)):
+        # The wait was for papers: undo what `return_to_window` did.
         changes["proceeding"] = replace(
             get_record(case),
             application=replace(application, to_check=False),
@@ -113,7 +115,11 @@ def resume_wait(case: Case, timeline: Sequence[Entry], *, now: datetime) -> Outc
 
 
 def _was_cut_short(ending: Entry) -> bool:
-    """Return whether the system ended a wait before its time, which it does only for an absence."""
+    """Return whether a timeline entry ended a wait because the reporter was absent.
+
+    An absence is the only reason for which the system stops waiting for an answer before it is due, or
+    returns an application to the window.
+    """
     if ending.step == Step.RESUME_TRIAGE and (due_at := ending.detail.get("due_at")):
         return ending.at < datetime.fromisoformat(due_at)
     return ending.step == Step.RETURN_TO_WINDOW

@@ -16,19 +16,25 @@ def move_to_mention(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outc
 
     The mention stays, and marks the place as unconfirmed until a person names one.
     """
-    case, mention = step.case, step.case.place.mention
+    case = step.case
+    mention = case.place.mention
     if mention is None or case.is_place_unconfirmed or not step.entries:
         return step
     is_in_force = is_live(case) and case.danger.status is not DangerStatus.SUSPECTED
-    if not is_in_force or case.is_complaint or (area := find_area(uow, mention.code)) is None:
+    if not is_in_force or case.is_complaint:
         return step
-    former, place = case.place.grid, {"community": area.community, "grid": area.code}
+    area = find_area(uow, mention.code)
+    if area is None:
+        return step
+    former = case.place.grid
+    place = {"community": area.community, "grid": area.code}
     case = case.with_changes(**place, mention=replace(mention, code=area.code), narrowed_from=former)
     events = tuple(replace(each, **place, place_unconfirmed=True) for each in step.events)
     # A department that already has the case must learn of the new place.
     if before is not None and before.work.lead is not None:
         events = (build_event(CasePlaceCorrected, case, uow.now, {"from_grid": former}), *events)
         case = case.with_changes(emitted=case.emitted + 1)
+    # The move has no timeline entry of its own; it is noted in the step's last one.
     *earlier, last = step.entries
     last = replace(last, detail=last.detail | {"grid": area.code, "from_grid": former})
     return step._replace(case=case, events=events, entries=(*earlier, last))

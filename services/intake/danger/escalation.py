@@ -44,7 +44,9 @@ def update_marks(step: Outcome, before: Case | None, *, now: datetime) -> Outcom
     case = step.case
     if case.danger.resembles and (case.danger.is_active or case.state not in _AT_TRIAGE):
         case = case.with_danger(resembles=False)
-    if case.unheard and not (before is not None and before.unheard) and not case.danger.beyond_limit:
+    was_unheard = before is not None and before.unheard
+    # A guest's report after the day's limit alerts nobody.
+    if case.unheard and not was_unheard and not case.danger.beyond_limit:
         case = case.with_danger(listen_by=now + LISTEN_WITHIN)
     return step if case is step.case else step._replace(case=case)
 

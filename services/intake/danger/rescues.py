@@ -72,15 +72,17 @@ def send_rescuer(step: Outcome, uow: UnitOfWork, *, is_chosen: bool = False) -> 
 
 
 def resume_rescue(step: Outcome, before: Case | None, uow: UnitOfWork) -> Outcome:
-    """Send the rescuer of a confirmed danger as soon as a step gives the directions that it lacked."""
-    is_released = before is not None and before.lacks_directions and not step.case.lacks_directions
-    return send_rescuer(step, uow) if is_released and step.case.danger.rescue_id is None else step
+    """Send the rescuer of a confirmed danger that nobody could find, once a step says where it is."""
+    got_directions = before is not None and before.lacks_directions and not step.case.lacks_directions
+    has_rescue_case = step.case.danger.rescue_id is not None
+    return send_rescuer(step, uow) if got_directions and not has_rescue_case else step
 
 
 def rescue_complainant(report: Outcome, uow: UnitOfWork) -> Outcome:
     """Send a rescuer at once if a complaint reports a certain danger.
 
-    Nobody else might confirm it: a complaint is hidden from the grid worker, and may be from the dispatchers.
+    There may be nobody to confirm the danger, because a complaint is hidden from the grid worker and
+    sometimes from the dispatchers. A guest's report gets no rescuer in this way.
     """
     if not (report.case.is_complaint and report.case.certain) or uow.principal.is_guest:
         return report

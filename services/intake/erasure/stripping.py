@@ -43,11 +43,13 @@ def queue_sent_files(case: Case, before: Case | None, uow: UnitOfWork) -> None:
     """
     if not (case.confidential or case.report.anonymous):
         return
-    held = {each.media_id for each in before.documents} if before else set()
-    added = {each.media_id for each in case.report_files} - held
-    if added and (before or not _is_split_off(case, uow)):
-        for media_id in sorted(added):
-            uow.store(FilesToStrip).append(media_id)
+    earlier = {each.media_id for each in before.documents} if before else set()
+    added = {each.media_id for each in case.report_files} - earlier
+    is_new_case = before is None
+    if not added or (is_new_case and _is_split_off(case, uow)):
+        return
+    for media_id in sorted(added):
+        uow.store(FilesToStrip).append(media_id)
 
 
 def _is_split_off(case: Case, uow: UnitOfWork) -> bool:

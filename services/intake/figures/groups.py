@@ -9,9 +9,10 @@ from services.intake.reference.regrouping import Regrouping
 
 
 def build_group(rows: sa.FromClause, scope: Scope, places: Regrouping) -> Expression:
-    """Return the SQL for a row's group; `rows` have a community, a grid, a department and a category.
+    """Return the SQL for the code of the group that a row counts for in a scope, such as its street.
 
-    Rows whose lead works elsewhere also have a `lead_community` and a `lead_grid`.
+    `rows` have a community, a grid, a department and a category. A row's unit is its department, or its
+    community if that leads. If `rows` have a `lead_community` and a `lead_grid`, these give that community.
     """
     match scope:
         case Scope.DISTRICT:
@@ -23,7 +24,8 @@ def build_group(rows: sa.FromClause, scope: Scope, places: Regrouping) -> Expres
         case Scope.GRID:
             return places.build_grid(rows.c.grid)
         case Scope.UNIT:
-            grid, community = (rows.c.get(f"lead_{name}", rows.c[name]) for name in ("grid", "community"))
+            grid = rows.c.get("lead_grid", rows.c.grid)
+            community = rows.c.get("lead_community", rows.c.community)
             is_local = rows.c.department == inline(COMMUNITY_WORK)
             lead = sa.func.coalesce(rows.c.department, inline(NO_PLACE))
             return sa.case((is_local, places.build_community(grid, community)), else_=lead)

@@ -11,7 +11,9 @@ from services.intake.figures.projection import BATCH_SIZE, count_again
 from services.intake.figures.tally import NO_PLACE
 from services.intake.reference.regrouping import WITH_HOMES
 
-_TREE = sa.text("SELECT sum(hashtext(code || ' ' || parent)) FROM places WHERE tier IN ('grid', 'building')")
+_TREE_CHECKSUM = sa.text(
+    "SELECT sum(hashtext(code || ' ' || parent)) FROM places WHERE tier IN ('grid', 'building')"
+)
 _LEFT_BEHIND = sa.text(f"""
 SELECT case_id FROM cases {WITH_HOMES} JOIN figure_case AS counted USING (case_id)
 WHERE counted.grid NOT IN (:no_place, coalesce(home_grid, cases.grid))
@@ -25,13 +27,13 @@ class MovedBuildings:
     """
 
     def __init__(self) -> None:
-        self._followed: int | None = None
+        self._last_checksum: int | None = None
 
     def follow(self, database: Database) -> None:
         """Recount the cases whose building is no longer in the grid that they count for."""
         with database.reading() as connection:
-            tree = connection.scalar(_TREE)
-        if tree == self._followed:
+            checksum = connection.scalar(_TREE_CHECKSUM)
+        if checksum == self._last_checksum:
             return
         # Wait for any process that is still counting by the earlier tree.
         with database.writing(Context.for_system()) as uow:
@@ -40,4 +42,4 @@ class MovedBuildings:
             found = connection.scalars(_LEFT_BEHIND, {"no_place": NO_PLACE}).all()
         for ids in batched(found, BATCH_SIZE, strict=False):
             count_again(database, list(ids))
-        self._followed = tree
+        self._last_checksum = checksum

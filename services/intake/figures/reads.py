@@ -159,7 +159,8 @@ def _count_units(
 ) -> dict[str, dict[str, int]]:
     """Return the counters of each unit, added up from its cases, because units have no stored sums.
 
-    The rules are those of `list_contributions`.
+    A case counts for its lead. It also counts as due and not on time for every department that missed its
+    deadline, whether or not that still leads. `list_contributions` has the same rules for the stored sums.
     """
     names = (*COUNTERS, OVERDUE)
     keys = (f.department, places.build_community(f.grid, f.community), f.missed_by)
@@ -168,9 +169,10 @@ def _count_units(
     found = defaultdict[str, Counter[str]](Counter)
     for lead, community, missed_by, cases, *amounts in connection.execute(query, period._asdict()):
         counters = dict(zip(names, amounts, strict=True))
-        # For each department in `missed_by`, these cases count as due and not on time.
         missed = {name: amount * cases for name, amount in MISSED.items()}
-        found[get_unit(lead, community)].update(counters | missed if lead in missed_by else counters)
+        if lead in missed_by:
+            counters |= missed
+        found[get_unit(lead, community)].update(counters)
         for each in set(missed_by) - {lead}:
             found[get_unit(each, community)].update(missed)
     return {unit: dict(counts) for unit, counts in found.items()}

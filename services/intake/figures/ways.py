@@ -70,6 +70,11 @@ def compare_ways(
 
 
 def _select_totals(period: Period, places: Regrouping, now: datetime) -> Query:
+    """Select one row of totals for the period's cases that have a lead.
+
+    `to_sign` and `to_answer` are median times from the offer of the order. `signed` and `answered` count the
+    cases behind them.
+    """
     reported, on_time, satisfaction = (
         build_contribution(Scope.DISTRICT, WHOLE_DISTRICT, get_formula(name), period, places, now=now)
         for name in (REPORTED, Figure.ON_TIME, OVERALL)

@@ -107,6 +107,7 @@ def _is_known(sentence: str, known: Collection[str]) -> bool:
 def _is_masked_form(masked: str, plain: str) -> bool:
     """Return whether `masked` is the sentence `plain` with one name masked."""
     parts = masked.split(MASK)
+    # Try each mask in turn as the one that stands for a name of two to four characters.
     for at in range(1, len(parts)):
         before, after = MASK.join(parts[:at]), MASK.join(parts[at:])
         with_any_name = f"{re.escape(before)}.{{2,4}}{re.escape(after)}"

@@ -11,11 +11,13 @@ c = cases.c
 
 
 def is_in_area(incident: Incident) -> Condition:
-    """Return the condition that a case lies in an incident's area, as `JoinTarget.covers` does."""
+    """Return the condition that a case lies in an incident's area, as `JoinTarget.covers` does.
+
+    A case without a building does if any part of its grid is affected. Any other does if the incident names
+    its building, its grid or its community.
+    """
     building = text_at(c.building, "code")
-    return sa.case(
-        (building.is_(None), equals_any(c.grid, (*incident.grids, *incident.places))),
-        else_=array([building, c.grid, c.community]).overlap(
-            sa.literal(list(incident.places), sa.ARRAY(sa.Text))
-        ),
-    )
+    is_grid_affected = equals_any(c.grid, (*incident.grids, *incident.places))
+    named_places = sa.literal(list(incident.places), sa.ARRAY(sa.Text))
+    is_named = array([building, c.grid, c.community]).overlap(named_places)
+    return sa.case((building.is_(None), is_grid_affected), else_=is_named)

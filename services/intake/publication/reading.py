@@ -69,10 +69,8 @@ def count_unprojected(connection: Connection, period: Period) -> int:
 def read_places(connection: Connection, period: Period, places: Regrouping) -> list[Line]:
     """Return the tree of places down to the grids of the period, in the order of their codes."""
     grids = load_grid_communities(connection, period, places)
-    rows = [
-        *map(tuple, connection.execute(_ABOVE_GRIDS)),
-        *((code, "grid", above) for code, above in grids.items()),
-    ]
+    rows = [tuple(row) for row in connection.execute(_ABOVE_GRIDS)]
+    rows += [(code, "grid", community) for code, community in grids.items()]
     return [{"code": code, "tier": tier, "parent": parent} for code, tier, parent in sorted(rows)]
 
 

@@ -115,20 +115,23 @@ def _write_publication(
 def _count_scopes(
     connection: Connection, period: Period, *, now: datetime, working_days: int
 ) -> dict[Scope, dict[str, dict[str, int]]]:
-    """Return the counters of each published group. Streets and communities add up to the district."""
+    """Return the counters of each published group, by scope and code.
+
+    What the district has beyond its communities is published as one more community and street,
+    `CONFIDENTIAL`, so that both scopes add up to the district.
+    """
     counted = {
         each: queries.count_groups(
             connection, each, period, now=now, working_days=working_days, cut_on=period.last
         )
         for each in _SCOPES
     }
-    # What the district has beyond its communities is published as one group, `CONFIDENTIAL`. The plus sign
-    # drops the counters that are not above zero.
     rest = Counter(counted[Scope.DISTRICT][WHOLE_DISTRICT])
     for counts in counted[Scope.COMMUNITY].values():
         rest.subtract(counts)
-    if +rest:
-        counted[Scope.COMMUNITY][CONFIDENTIAL] = counted[Scope.STREET][CONFIDENTIAL] = +rest
+    rest = +rest  # This drops the counters that are not above zero.
+    if rest:
+        counted[Scope.COMMUNITY][CONFIDENTIAL] = counted[Scope.STREET][CONFIDENTIAL] = rest
     return counted
 
 

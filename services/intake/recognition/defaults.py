@@ -28,7 +28,7 @@ def load_default_purposes() -> dict[str, Purpose]:
 @cache
 def load_advice_purposes() -> dict[str, Purpose]:
     """Return the purpose whose safety advice fits each default rule, by the rule's name."""
-    # The fire brigade frees trapped people, who cannot follow the advice to leave at once.
+    # Trapped people are freed by the fire brigade, but cannot follow the advice for a fire, to leave at once.
     return load_default_purposes() | {"人员被困": Purpose.RESCUE}
 
 

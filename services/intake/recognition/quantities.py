@@ -13,12 +13,20 @@ _CENTIMETRES = frozenset({"厘米", "公分", "cm"})
 
 
 def restate_quantities(text: str) -> str:
-    """Return a folded text with 有人 for a count of people, and 一米以上 for a metre or more."""
+    """Rewrite the quantities in a folded text in the words that the danger rules look for.
+
+    A count of people, such as 三人, becomes 有人. A length of a metre or more becomes 一米以上.
+    """
     return _LENGTH.sub(_restate_length, _PEOPLE.sub("有人", text))
 
 
 def _restate_length(found: re.Match[str]) -> str:
-    number = convert_to_digits(found[1].replace("两", "二")) if found[1].isalpha() else found[1]
+    """Return 一米以上 for a matched length of a metre or more, and any other length unchanged."""
+    unchanged = found.group()
+    number, unit = found.groups()
+    if number.isalpha():
+        number = convert_to_digits(number.replace("两", "二"))
     if not number.isascii():
-        return found[0]
-    return "一米以上" if float(number) >= (100 if found[2] in _CENTIMETRES else 1) else found[0]
+        return unchanged  # The Chinese numerals form no number.
+    one_metre = 100 if unit in _CENTIMETRES else 1
+    return "一米以上" if float(number) >= one_metre else unchanged

@@ -30,7 +30,10 @@ def find_alarming_passage(text: str) -> str | None:
 
 
 def is_worth_reading_first(text: str) -> bool:
-    """Return whether a normalised text scores as high as the top few percent of ordinary reports."""
+    """Return whether a normalised text is enough like an emergency to be read before other reports.
+
+    The threshold depends on the text's length. Only a few percent of ordinary reports pass it.
+    """
     score, _ = find_best_passage(text, load_weights())
     return score > _interpolate(_READ_FIRST_BY_TOKENS, len(_TOKEN.findall(text)))
 

@@ -46,7 +46,8 @@ def find_estates(texts: Sequence[str]) -> list[str | None]:
     by_start = defaultdict(list)
     for name in sorted(names, key=len, reverse=True):
         # Of two names that end alike, the longer one has usually caught some words before it.
-        if not any(name[start:] in names for start in range(1, len(name) - _SHORTEST_NAME + 1)):
+        tails = (name[start:] for start in range(1, len(name) - _SHORTEST_NAME + 1))
+        if names.isdisjoint(tails):
             by_start[name[:_SHORTEST_NAME]].append(name)
     return [next(_iter_mentions(text, by_start), None) for text in texts]
 
@@ -63,18 +64,23 @@ def _iter_mentions(text: str, by_start: dict[str, list[str]]) -> Iterator[str]:
 
 
 def _iter_names(text: str) -> Iterator[str]:
-    """Yield the names of the estates that a text seems to mention."""
+    """Yield the names of the estates that a text seems to mention.
+
+    A name is a stem and an ending, as in 翠柳 + 新城. The text is searched for the place where a name ends,
+    and the stem reaches back from there to an address, a common word or a character that is not Chinese.
+    """
     for end in _END.finditer(text):
         before = text[max(0, end.start() - 2 * _LONGEST_STEM) : end.start()]
         start = _STEM.fullmatch(before)
         assert start, "every text matches"
         stem = _remove_person(start["stem"])
         ending = end["ending"] or ""
+        # Words such as 老旧小区 or 学生公寓 describe a kind of estate, and name none.
         if not _SHORTEST_STEM <= len(stem) <= _LONGEST_STEM or _KIND.search(stem + ending[:1]):
             continue
-        # Any verb can stand before 小区, so such a name must be part of an address.
         if ending or _ENDS_LIKE_A_NAME.search(stem):
             yield stem + ending
+        # Any verb can stand before 小区, so such a stem must follow an address or begin the text.
         elif start["address"] or start["stem"] == before:
             yield stem if len(stem) >= _TELLING_STEM else f"{stem}小区"
 
@@ -82,9 +88,11 @@ def _iter_names(text: str) -> Iterator[str]:
 def _remove_person(stem: str) -> str:
     """Return the stem of an estate's name without any person's name in it.
 
-    Of a stem with a person's name, only the last characters are kept, or "" if too few follow that name.
+    Only a surname can be recognised, and a given name follows it. So just the stem's last two characters
+    are kept, or "" if no more than those follow the surname.
     """
-    person = PERSON.search(stem)
-    if person is None:
+    surname = PERSON.search(stem)
+    if surname is None:
         return stem
-    return stem[-_SHORTEST_STEM:] if len(stem) - person.end() > _SHORTEST_STEM else ""
+    after_surname = stem[surname.end() :]
+    return after_surname[-_SHORTEST_STEM:] if len(after_surname) > _SHORTEST_STEM else ""

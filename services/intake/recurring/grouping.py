@@ -146,18 +146,24 @@ def _group_by_place(reports: Sequence[Report], matters: _Matters) -> Iterator[_G
 
 
 def _iter_named_places(reports: Sequence[Report]) -> Iterator[_Group]:
-    """Yield the reports that name each estate, and then those that name each other place."""
+    """Yield a group of reports for each estate that they name, and then for each other named place.
+
+    Other places are matched by the ending of their names. An ending in very many reports is left out,
+    because it is a town's name or a common noun.
+    """
     estates, endings = defaultdict(list), defaultdict(list)
     for row, report in enumerate(reports):
         if report.estate:
             estates[report.estate].append(row)
         for key in find_name_endings(report.text):
-            # Two estates may end alike.
+            # Skip the ending of the report's own estate: it would join estates whose names end alike.
             if key.removesuffix("小区") not in (report.estate or ""):
                 endings[key].append(row)
-    yield from map(_Group._make, sorted(estates.items()))
+    for name, rows in sorted(estates.items()):
+        yield _Group(name, rows)
+    max_reports = max(_RARE_COUNT, _RARE_SHARE * len(reports))
     for key, rows in sorted(endings.items()):
-        if MIN_CASES <= len(rows) <= max(_RARE_COUNT, _RARE_SHARE * len(reports)):
+        if MIN_CASES <= len(rows) <= max_reports:
             yield _Group(extend_to_full_name(key, [reports[row].text for row in rows]), rows)
 
 

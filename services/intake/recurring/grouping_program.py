@@ -36,12 +36,12 @@ def _locate_estates(reports: Sequence[Report]) -> set[hot_places.CaseEstate]:
     for row, report in enumerate(reports):
         if report.estate:
             by_name[report.estate].append(row)
-    return {
-        hot_places.CaseEstate(reports[row].case_id, uuid5(NAMESPACE_OID, f"{town}/{name}").hex, name, town)
-        for name, rows in by_name.items()
-        for town, in_one_town in split_by_town(rows, towns).items()
-        for row in in_one_town
-    }
+    found: set[hot_places.CaseEstate] = set()
+    for name, rows in by_name.items():
+        for town, in_town in split_by_town(rows, towns).items():
+            code = uuid5(NAMESPACE_OID, f"{town}/{name}").hex
+            found.update(hot_places.CaseEstate(reports[row].case_id, code, name, town) for row in in_town)
+    return found
 
 
 if __name__ == "__main__":

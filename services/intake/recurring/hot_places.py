@@ -60,8 +60,12 @@ CASES = _select_cases().subquery("counted")
 
 
 def _select_places() -> Query:
-    """Select the counts of all estates and villages in one pass, the highest first."""
-    c, count = CASES.c, sa.func.count()
+    """Select the case counts of all estates and villages (communities), the highest first.
+
+    Each row also has the code of its street, if it lies in one. Only an estate's row has a `name`.
+    """
+    c = CASES.c
+    count = sa.func.count()
     # Each row counts either a community, and has no `code`, or an estate, and has no `community`.
     counts = (
         sa.select(c.community, c.code, c.name, c.town, count.label("cases"))
@@ -76,11 +80,13 @@ def _select_places() -> Query:
     is_street = sa.and_(
         town.c.code == sa.func.coalesce(row.town, places.c.parent), town.c.tier == inline(Tier.STREET)
     )
+    # A case's `community` may also be a street, the district or the unknown place.
+    is_estate_or_village = sa.or_(row.code.is_not(None), places.c.tier == inline(Tier.COMMUNITY))
     return (
         sa.select(code, row.name, town.c.code.label("street"), row.cases, row.open)
         .outerjoin_from(counts, places, places.c.code == row.community)
         .outerjoin(town, is_street)
-        .where(sa.or_(row.code.is_not(None), places.c.tier == inline(Tier.COMMUNITY)))
+        .where(is_estate_or_village)
         .order_by(row.cases.desc(), code)
     )
 
@@ -127,6 +133,7 @@ def load_district_params(connection: Connection, since: date, until: date) -> di
 def _load_params(
     connection: Connection, principal: Principal, query: ListHotPlaces | ListHotPlaceCases
 ) -> dict[str, object]:
+    """Return the parameters of `CASES` for the caller. `reads` says whether they may read report texts."""
     visible = get_visibility(principal)
     return {
         **load_eligibility_params(connection, is_centre=visible.confidential),

@@ -35,7 +35,10 @@ _DISMISSED, _REFERRED = inline("dismissed"), inline("referred")
 
 
 def select_members() -> sa.Subquery:
-    """Select one row for each stored case of each problem that has at least `shortest` of them."""
+    """Select the cases of the recurring problems, with one row for each problem and case.
+
+    Problems with fewer cases than the bind parameter `shortest` are left out.
+    """
     p = problems.c
     case_id = sa.cast(sa.func.jsonb_array_elements_text(p.case_ids), sa.Uuid)
     return (

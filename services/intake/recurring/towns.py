@@ -8,16 +8,17 @@ _CLEAR_SHARE = 0.8
 
 
 def split_by_town(rows: Iterable[int], towns: Sequence[str | None]) -> dict[str | None, list[int]]:
-    """Group by town the reports that name the same place. `rows` are indexes into `towns`.
+    """Split the reports that name the same place by their town.
 
-    Reports without a town join the town that has nearly all the others. If there is no such town, they stay
-    under None.
+    `towns` has the town of every report, and `rows` are the indexes of the reports to split. Those without
+    a town join the town that has nearly all the others, or else stay under None.
     """
     found = defaultdict(list)
     for row in rows:
         found[towns[row]].append(row)
-    known = Counter({town: len(each) for town, each in found.items() if town})
-    for town, count in known.most_common(1):
-        if count >= _CLEAR_SHARE * known.total():
-            found[town] += found.pop(None, [])
+    counts = Counter({town: len(each) for town, each in found.items() if town})
+    if counts:
+        [(largest, count)] = counts.most_common(1)
+        if count >= _CLEAR_SHARE * counts.total():
+            found[largest] += found.pop(None, [])
     return found

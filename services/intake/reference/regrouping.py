@@ -90,10 +90,10 @@ def _look_up(codes: Mapping[str, str], key: Expression, *, otherwise: Expression
 
 
 def load_regrouping(connection: Connection, *, on: date | None = None) -> Regrouping:
-    """Return the regrouping for today's places.
+    """Return the mapping by which cases count for today's places, after all reorganisations.
 
-    With `on`, no grid is replaced by its successor, and each counts for the community that it had on that
-    day.
+    With `on`, cases count for the places of that day instead: every grid keeps its own code, and counts for
+    the community that it had then.
     """
     changes, parents, has_moves, streets = connection.execute(_HISTORY, {"is_cut": on is not None}).one()
     return _regroup(changes or "[]", parents or "{}", on)._replace(has_moves=has_moves, streets=streets or {})
@@ -107,21 +107,24 @@ def _regroup(changes_json: str, parents_json: str, on: date | None) -> Regroupin
     """
     changes = msgspec.json.decode(changes_json, type=list[GridChange])
     parent_of = msgspec.json.decode(parents_json, type=dict[str, str])
-    # Each grid's (grid, community) on that day; with `date.max`, after all changes.
-    then = {grid: find_community_on(grid, on or date.max, changes) for grid in parent_of}
-    communities = {
-        grid: found or parent_of.get(code, parent_of[grid]) for grid, (code, found) in then.items()
-    }
+    communities: dict[str, str] = {}
+    successors: dict[str, str] = {}
+    for grid, parent in parent_of.items():
+        # `date.max` applies all changes. The community is None if no change has touched the grid.
+        successor, community = find_community_on(grid, on or date.max, changes)
+        communities[grid] = community or parent_of.get(successor, parent)
+        if successor != grid:
+            successors[grid] = successor
     redrawn = frozenset(code for each in changes for code in (each.community_before, each.community_after))
-    own_codes = redrawn if on is None else redrawn.union(parent_of.values())
-    own = {code: _find_heir(code, changes, communities) for code in own_codes}
     if on is not None:
-        return Regrouping(own_codes, communities | own, {})
-    return Regrouping(
-        redrawn,
-        {grid: community for grid, community in communities.items() if community in redrawn} | own,
-        {grid: code for grid, (code, _) in then.items() if code != grid},
-    )
+        # For a given day, every community is treated as redrawn.
+        redrawn = redrawn.union(parent_of.values())
+    # A case without a grid has its community's code as its grid.
+    without_grid = {code: _find_heir(code, changes, communities) for code in redrawn}
+    if on is not None:
+        return Regrouping(redrawn, communities | without_grid, {})
+    of_redrawn = {grid: community for grid, community in communities.items() if community in redrawn}
+    return Regrouping(redrawn, of_redrawn | without_grid, successors)
 
 
 def _find_heir(code: str, changes: list[GridChange], communities: Mapping[str, str]) -> str:

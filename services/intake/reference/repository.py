@@ -201,10 +201,10 @@ class DepartmentStore(TableStore[str, Department], table=departments, upsert=Tru
 
 
 class LocalLeads(Store[str, LocalLead]):
-    """Property companies and street offices by code, with every place that their remits imply."""
+    """Property companies and street offices by code, each with all the places that it is responsible for."""
 
     def load_many(self, keys: list[str]) -> dict[str, LocalLead]:
-        """Read the bodies."""
+        """Read the companies and offices with these codes."""
         found = direct.values(self.connection, LocalLead, _LEADS_BY_CODE, {"codes": keys})
         return {each.code: each for each in found}
 
@@ -223,7 +223,7 @@ def load_categories_with_leads(connection: Connection, codes: Iterable[str]) -> 
 
 
 def load_learned_leads(connection: Connection) -> dict[str, str]:
-    """Return the leads that unassigned categories have learned, by category."""
+    """Return the commonest lead of the latest cases, for each category that has no department of its own."""
     return {code: lead for code, lead in connection.execute(_LEARNED_LEADS) if lead}
 
 
@@ -290,8 +290,9 @@ def find_area(uow: UnitOfWork, code: str) -> Area | None:
     today = to_local_day(uow.now)
     if place is not None and place.tier is Tier.GRID:
         return place.as_grid(today)
-    is_wider = place is not None and place.tier in {Tier.COMMUNITY, Tier.STREET, Tier.DISTRICT}
-    if not (code == UNKNOWN_PLACE or (place and is_wider and place.exists_on(today))):
+    wider_tiers = {Tier.COMMUNITY, Tier.STREET, Tier.DISTRICT}
+    is_wider_place = place is not None and place.tier in wider_tiers and place.exists_on(today)
+    if not is_wider_place and code != UNKNOWN_PLACE:
         return None
     children = uow.connection.scalars(_GRIDS_OF, {"community": code}).all() if place else ()
     uow.store(PlaceStore).prefetch(children)

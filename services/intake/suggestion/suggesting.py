@@ -159,7 +159,11 @@ def load_categories_in_force(connection: Connection, today: date) -> dict[str, C
 
 
 def is_suggested(category: Category) -> bool:
-    """Return whether a category may be suggested. Those under `OTHER_MATTERS` must be indispensable."""
+    """Return whether a category may be suggested.
+
+    A district with a list of its own keeps the built-in categories under `OTHER_MATTERS`. Of those, only the
+    indispensable ones are suggested, such as the categories for dangers and complaints.
+    """
     return OTHER_MATTERS not in category.groups or category.traits.is_indispensable
 
 

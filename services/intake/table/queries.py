@@ -284,9 +284,11 @@ def _build_exported(
     """Return a case as a row of an export. `numbers` has the district's own numbers for places and units."""
     row = ExportedCase(**_collect_fields(ExportedCase, shown))
     category = categories.get(row.category or "")
-    # Today's groups do not apply to a case from a time when the code meant something else.
-    groups = category.groups if category and category.traits.meaning == (row.meaning or FIRST_MEANING) else ()
-    group, subgroup, *_ = (*groups, None, None)
+    # Today's groups do not apply to a case from a time when its category's code meant something else.
+    meaning = row.meaning or FIRST_MEANING
+    groups = category.groups if category and category.traits.meaning == meaning else ()
+    group = groups[0] if groups else None
+    subgroup = groups[1] if len(groups) > 1 else None
     return replace(
         row,
         step=SIX_STEPS[shown.case.state],

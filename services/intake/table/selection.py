@@ -144,7 +144,7 @@ def _list_progress_conditions(query: TableFilters, *, now: datetime) -> list[Con
 
 
 def _list_ticket_conditions(query: TableFilters) -> list[Condition]:
-    """Return the conditions on what the city says of a case's ticket."""
+    """Return the conditions for the filters on a case's 12345 ticket: its source, kind and day of receipt."""
     labels = ((tickets.c.source, query.source), (tickets.c.kind, query.ticket_kind))
     terms = [column == clean_text(label, column.name) for column, label in labels if label is not None]
     if query.received_since is not None:

@@ -83,6 +83,7 @@ def split_visible(visibility: Visibility) -> list[Condition]:
 
 def may_read_original(visibility: Visibility) -> Condition:
     """Return the condition that the caller sees a case and reads its original report."""
+    # Only the centre and the reporter read the original of a confidential report.
     is_trusted = sa.true() if visibility.confidential else sa.or_(~IS_CONFIDENTIAL, _is_own(visibility))
     return sa.and_(is_visible(visibility), is_trusted, is_in_audience(visibility))
 
@@ -95,15 +96,20 @@ def is_in_audience(visibility: Visibility) -> Condition:
     at the case's place, or must be its reporter. This does not replace `is_visible`.
     """
     staff = replace(visibility, reporter_id=None, department=None)
-    # Audiences in which the caller sees the same places share one condition.
-    audiences = defaultdict(list)
+    # The caller's reach in an audience is what they see in the roles that read it. Audiences with the same
+    # reach share one condition.
+    audiences_by_reach = defaultdict(list)
     for name, rules in AUDIENCES.items():
-        audiences[staff.narrow_to(rules.reads)].append(name)
+        audiences_by_reach[staff.narrow_to(rules.reads)].append(name)
     # The clerk who entered a report may read it even if its audience was narrowed, unless it is hidden.
     is_taken_by_caller = sa.and_(is_taken_by(visibility.reporter_id), ~IS_HIDDEN)
     audience = sa.case((is_taken_by_caller, _USUAL_AUDIENCE), else_=_AUDIENCE)
-    places = (sa.or_(*_list_reasons(each)) & is_one_of(audience, names) for each, names in audiences.items())
-    as_staff = sa.true() if all(each.district for each in audiences) else sa.or_(*places)
+    within_reach = (
+        sa.or_(*_list_reasons(reach)) & is_one_of(audience, names)
+        for reach, names in audiences_by_reach.items()
+    )
+    reads_everywhere = all(reach.district for reach in audiences_by_reach)
+    as_staff = sa.true() if reads_everywhere else sa.or_(*within_reach)
     if visibility.department is not None:
         # The caller may be seeing a hidden case only as its rescuer, which gives no right to read it.
         as_staff &= is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=sa.false())
@@ -111,7 +117,10 @@ def is_in_audience(visibility: Visibility) -> Condition:
 
 
 def list_grants(visibility: Visibility) -> list[Grant]:
-    """Return the caller's grants for which the search index has a key, with one grant for each grid."""
+    """Return the column values that make a case visible to the caller, such as each of their grids.
+
+    These are only the reasons for which the search index has a key; `_list_reasons` adds the others.
+    """
     grants = (
         Grant("community", visibility.community),
         Grant("reporter_id", visibility.reporter_id),
@@ -134,7 +143,11 @@ def is_co_handled_by(department: str) -> Condition:
 
 
 def is_handled_by(visibility: Visibility) -> Condition:
-    """Return the condition that the caller's unit leads or co-handles a case, and is not barred from it."""
+    """Return the condition that the caller's unit leads or co-handles a case, and is not barred from it.
+
+    A hidden case, such as a complaint about staff, bars communities, and bars the centre if it accuses a
+    dispatcher. They still handle it if it is a rescue, or if they have it already and must finish it.
+    """
     if (department := visibility.department) is None:
         return sa.false()
     is_handler = equals(c.lead, department) | is_co_handled_by(department)
@@ -159,8 +172,9 @@ def is_overseen_by(visibility: Visibility) -> Condition:
     # A danger is moved to the place that its text mentions, and keeps the mention until a person confirms the
     # place. So a mention that equals the grid marks the place as unconfirmed.
     is_place_confirmed = text_at(c.mention, "code").is_distinct_from(c.grid)
-    is_open = sa.and_(~IS_PRIVATE, text_at(c.privacy, "blames_street").is_distinct_from(inline("true")))
-    return sa.and_(equals_any(c.community, visibility.area), is_open, is_place_confirmed)
+    does_not_blame_street = text_at(c.privacy, "blames_street").is_distinct_from(inline("true"))
+    is_open_to_street = sa.and_(~IS_PRIVATE, does_not_blame_street)
+    return sa.and_(equals_any(c.community, visibility.area), is_open_to_street, is_place_confirmed)
 
 
 def is_taken_by(account: UUID | None) -> Condition:
@@ -179,13 +193,16 @@ def select_joined_in_secret(visibility: Visibility) -> Query:
 
 
 def _is_kept_from_session(visibility: Visibility) -> Condition:
-    """Return the SQL for `Visibility.is_kept_from_session`."""
-    # The session may open only the secret cases in `ids` that were reported after `until`.
-    # Either may be None, which sets no limit.
-    ids, until = visibility.secrets, visibility.secrets_after
-    is_unlisted = sa.false() if ids is None else ~equals_any(c.case_id, ids)
-    is_earlier = sa.false() if until is None else c.reported_at <= until
-    return sa.and_(_IS_KEPT_FROM_FAMILY if visibility.shares_number else _IS_SECRET, is_unlisted | is_earlier)
+    """Return the condition that a case is hidden from its reporter, as somebody else may use the session.
+
+    The session opens a secret case only if it is listed in `secrets` and was reported after `secrets_after`.
+    Either may be None, which sets no limit. `Visibility.is_kept_from_session` has the same rule in Python.
+    """
+    listed, after = visibility.secrets, visibility.secrets_after
+    is_secret = _IS_KEPT_FROM_FAMILY if visibility.shares_number else _IS_SECRET
+    is_unlisted = sa.false() if listed is None else ~equals_any(c.case_id, listed)
+    is_earlier = sa.false() if after is None else c.reported_at <= after
+    return sa.and_(is_secret, is_unlisted | is_earlier)
 
 
 def _list_reasons(visibility: Visibility) -> list[Condition]:
@@ -213,7 +230,11 @@ def _is_own(visibility: Visibility) -> Condition:
 
 
 def _is_not_withheld(visibility: Visibility) -> Condition:
-    """Return the condition that a case is hidden neither by its restriction nor from this session."""
+    """Return the condition that a case is hidden neither by its restriction nor from this session.
+
+    A hidden case is still shown to its handlers, its reporter, and supporters who are not staff. A session
+    that somebody else may be using loses secret cases, and also the cases into which those were merged.
+    """
     account = visibility.reporter_id
     is_shown = is_not_hidden_from(visibility, _RESTRICTION, is_call=IS_CALL, is_handler=sa.false())
     is_shown |= is_handled_by(visibility)

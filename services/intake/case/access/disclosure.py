@@ -85,6 +85,7 @@ def find_any_disclosure(principal: Principal, case: Case, *, supports: bool = Fa
         return found
     if not supports or is_kept_from_session(principal, case):
         return None
+    # Supporting a hidden case, such as a complaint about staff, does not show it to a member of staff.
     return None if case.restriction.is_hidden and principal.has(*STAFF) else OF_OTHER_RESIDENTS
 
 
@@ -201,9 +202,9 @@ def _find_area_disclosure(principal: Principal, case: Case) -> Disclosure | None
 
 def _mask_numbers(case: Case) -> Case:
     """Return a copy of a case with the personal numbers in its texts masked, such as phone numbers."""
-    # A customer number would tell a utility who an anonymous reporter is.
     report = case.report
-    mask = partial(mask_numbers, keep_accounts=not case.report.anonymous)
+    # Customer numbers stay, unless they would tell a utility who an anonymous reporter is.
+    mask = partial(mask_numbers, keep_accounts=not report.anonymous)
     return case.with_changes(
         text=mask(report.text),
         address=mask(case.place.address),

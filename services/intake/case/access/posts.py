@@ -31,7 +31,10 @@ def names_post(text: str) -> bool:
 
 
 def names_street(text: str) -> bool:
-    """Return whether a text mentions a street office, a town government or their heads, not as an address."""
+    """Return whether a text mentions a street office, a town government or their heads.
+
+    A street or a town that is only part of an address does not count.
+    """
     return _occurs(_STREET, text)
 
 
@@ -57,27 +60,28 @@ def _strip_remark(name: str) -> str:
 
 
 @lru_cache(maxsize=MAX_CACHED_PLACES)
-def _compile_names(accounts: tuple[str, ...]) -> re.Pattern[str]:
+def _compile_names(account_names: tuple[str, ...]) -> re.Pattern[str]:
     """Return a pattern that finds these people in a text, by full name or by a form such as 小赵 or 赵姐.
 
-    `accounts` are the names of their accounts, which may have a remark or blanks: `王 芳（代班）`.
+    The name of an account may have a remark or blanks: `王 芳（代班）`.
     """
-    names = [_strip_remark(each) for each in accounts]
+    names = [_strip_remark(each) for each in account_names]
     spellings = [fold(name) for name in names for fold in (fold_text, fold_name)]
     chinese = {part for spelling in spellings for part in _CHINESE.findall(spelling)}
     # Nothing says whether a surname has one character or two, as 欧阳 has.
     surnames = "|".join({name[:length] for name in chinese for length in (1, 2)})
     given = "|".join({name[-2:] for name in chinese})
     latin = [fold_text(name).split() for name in names if not _CHINESE.search(fold_name(name))]
+    # A name in Latin letters matches as a whole, with or without blanks between its words.
     forms = [
         rf"(?<![a-z]){r'\s*'.join(map(re.escape, words))}(?![a-z])"
         for words in latin
         if len("".join(words)) > 1
     ]
     if chinese:
-        forms += [
-            f"(?:{'|'.join(chinese)}|(?=[小老阿姓])(?!{_EVERYDAY}).(?:{surnames}))(?!{_ENDS_PLACE})",
-            f"(?:{surnames}|{given}){_TITLE}",
-        ]
+        full_names = "|".join(chinese)
+        with_prefix = f"(?=[小老阿姓])(?!{_EVERYDAY}).(?:{surnames})"  # 小赵, but not 小区
+        with_title = f"(?:{surnames}|{given}){_TITLE}"  # 赵姐 or 海燕姐
+        forms += [f"(?:{full_names}|{with_prefix})(?!{_ENDS_PLACE})", with_title]
     # `(?!)` matches nothing, whereas an empty pattern would match every text.
     return re.compile("|".join(forms) or "(?!)")

@@ -12,15 +12,15 @@ _WHOM_TO_ASK = (Role.INSPECTOR, Role.DISPATCHER, Role.CLERK)
 
 def list_withheld(case: Case, disclosure: Disclosure) -> tuple[CasePart, ...]:
     """Return the parts of a case that a reader does not get, whether or not they are empty."""
-    sees_progress = disclosure.access is Access.PROGRESS
+    sees_only_progress = disclosure.access is Access.PROGRESS
     reads_report = disclosure.access in {Access.ORIGINAL, Access.MASKED}
     is_withheld = {
         CasePart.REPORT: not reads_report,
         CasePart.LATER_WORDS: reads_report and case.privacy.held is not None and not disclosure.held_words,
         CasePart.PAPERS: case.has_papers and not (reads_report and disclosure.papers),
         CasePart.PLACE: not disclosure.exactly,
-        CasePart.RESULT: sees_progress or not disclosure.results,
-        CasePart.SCORE: sees_progress,
+        CasePart.RESULT: sees_only_progress or not disclosure.results,
+        CasePart.SCORE: sees_only_progress,
     }
     return tuple(part for part in CasePart if is_withheld[part])
 

@@ -85,17 +85,14 @@ def reopen(command: ReopenCase, uow: UnitOfWork) -> CaseReceipt:
     return save_objection(return_visit.reopen(case, command, uow.principal, now=uow.now), uow)
 
 
-def add_reason(said: AddText, uow: UnitOfWork) -> CaseReceipt:
-    """Add to a merged report's text the reason that was given for its rating.
-
-    The rating is the latest entry of the timeline, and the text is recorded under the same role.
-    """
-    case = load_for_command(uow, said.case_id)
-    found = _recognise_danger(said.text, uow)
-    actor = Actor(uow.store(Timeline).timeline_of(case)[-1].role, uow.now, uow.principal.account)
-    return _save_text(
-        corrections.apply_addition(case, said, actor, recognised=found), found, said.text, (), uow
-    )
+def add_reason(reason: AddText, uow: UnitOfWork) -> CaseReceipt:
+    """Add the reason for a rating to the merged report that was just rated, in the role of whoever rated."""
+    case = load_for_command(uow, reason.case_id)
+    danger = _recognise_danger(reason.text, uow)
+    rating = uow.store(Timeline).timeline_of(case)[-1]
+    actor = Actor(rating.role, uow.now, uow.principal.account)
+    step = corrections.apply_addition(case, reason, actor, recognised=danger)
+    return _save_text(step, danger, reason.text, (), uow)
 
 
 def allow_takeover(handler: Handler) -> Handler:

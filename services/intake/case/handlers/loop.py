@@ -140,15 +140,15 @@ def _add_mention(context: ReportContext, mention: PlaceMention | None, uow: Unit
     The mention is dropped if it says nothing new, because the report's own place lies within the mentioned
     one. A mention of the reporter's home is kept even then.
     """
-    area = find_area(uow, mention.code) if mention else None
-    known = context.grid
-    if mention is None or area is None or known is None:
+    mentioned = find_area(uow, mention.code) if mention else None
+    own = context.grid
+    if mention is None or mentioned is None or own is None:
         return context
-    if mention.source is not MentionSource.HOME and area.code in list_codes_around(uow, known.code):
+    if mention.source is not MentionSource.HOME and mentioned.code in list_codes_around(uow, own.code):
         return context
     # The staff of the mentioned place would read the report too, so it is screened for their names.
-    screened = msgspec.structs.replace(known, staff=(*known.staff, *area.staff))
-    return context._replace(grid=screened, mention=msgspec.structs.replace(mention, code=area.code))
+    with_staff = msgspec.structs.replace(own, staff=(*own.staff, *mentioned.staff))
+    return context._replace(grid=with_staff, mention=msgspec.structs.replace(mention, code=mentioned.code))
 
 
 def _join(case: Case, timeline: Sequence[Entry], *, chosen: UUID | None, uow: UnitOfWork) -> Outcome | None:

@@ -416,7 +416,10 @@ def require_photo_if_visible(facts: GuardInput) -> None:
 
 
 def _is_on_site(facts: GuardInput) -> bool:
-    """Return whether the verifier must visit the place. A stand-in only asks about it."""
+    """Return whether this check needs a visit to the place.
+
+    It does if the case's rules ask for one and the usual role makes the check. A stand-in need not go there.
+    """
     rules = facts.case.restriction.rules
     return rules.on_site and facts.by is By(rules.verifier)
 
@@ -555,8 +558,9 @@ def keep_lead_within_place(facts: GuardInput) -> None:
     new = facts.get_request(NewPlace)
     place = facts.case.place
     # The lead may choose again anywhere within the place that the case had before it was narrowed.
-    given = place.narrowed_from or place.grid
-    if facts.by is By.DEPARTMENT and "grid" in new.changed and given not in {UNKNOWN_PLACE, *new.around}:
+    original = place.narrowed_from or place.grid
+    stays_within = original == UNKNOWN_PLACE or original in new.around
+    if facts.by is By.DEPARTMENT and "grid" in new.changed and not stays_within:
         raise Invalid("this lies outside the case's place; ask the dispatch centre to move it", field="grid")
 
 

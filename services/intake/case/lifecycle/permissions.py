@@ -84,10 +84,10 @@ def _may_narrow_as_lead(case: Case, principal: Principal) -> bool:
     That holds for an ordinary case that came without a grid. It is false for a dispatcher, who may correct
     the place anyway.
     """
-    # A case without a grid has the same code in both fields.
-    is_wide = case.place.grid == case.place.community or case.place.narrowed_from is not None
+    # A case without a grid has the same code in both fields. Once it is given one, it has `narrowed_from`.
+    came_without_grid = case.place.grid == case.place.community or case.place.narrowed_from is not None
     is_ordinary = not (case.is_private_matter or case.privacy.held or case.is_incident)
-    return is_wide and is_ordinary and is_lead(case, principal) and not principal.has(By.DISPATCHER)
+    return came_without_grid and is_ordinary and is_lead(case, principal) and not principal.has(By.DISPATCHER)
 
 
 def authorize_actor(

@@ -50,10 +50,11 @@ def awaits_papers_of_the_dead(facts: GuardInput) -> bool:
 def has_its_reporter_back(facts: GuardInput) -> bool:
     """The reporter is no longer absent, and still owes papers or an answer."""
     case = facts.case
-    application = get_application(facts.case)
-    lacks_papers = bool(application and application.missing and application.to_check)
-    is_owed = case.report.question_open or lacks_papers
-    return is_owed and not (is_reporter_absent(case) or is_secret(case) or case.danger.is_active)
+    application = get_application(case)
+    # An absence ends the wait for papers by marking the application as `to_check`.
+    owes_papers = bool(application and application.missing and application.to_check)
+    owes_something = case.report.question_open or owes_papers
+    return owes_something and not (is_reporter_absent(case) or is_secret(case) or case.danger.is_active)
 
 
 def has_lost_its_applicant(facts: GuardInput) -> bool:

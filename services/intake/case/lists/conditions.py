@@ -263,14 +263,18 @@ def _list_search_conditions(listing: Listing) -> Iterator[Condition]:
     A case whose text is closed to the caller can still be found by its case number.
     """
     visibility, sought = listing.visibility, listing.filters.sought
-    if sought is not None and visibility.department == COMMUNITY_WORK:
+    if sought is None:
+        return
+    if visibility.department == COMMUNITY_WORK:
+        # A community gets only a redacted version of a private danger, or of a report held at the centre.
         is_held = sa.and_(c.lead == inline(COMMUNITY_WORK), json_at(c.privacy, "unread") == inline("true"))
         yield sa.or_(_IS_PRIVATE_DANGER, is_held).is_not(sa.true())
-    if sought is not None and (visibility.department or not visibility.roles.isdisjoint(STAFF)):
+    if visibility.department or not visibility.roles.isdisjoint(STAFF):
         has_number = sa.and_(
             *(contains(c.number, listing.bind(f"word_{index}")) for index in range(len(sought.words)))
         )
-        # The centre's search reads originals, which an accused dispatcher may not, even as their rescuer.
+        # The centre searches the originals of confidential reports. Handling a case gives no right to those:
+        # its rescuer may be the dispatcher whom it accuses.
         is_handled = is_handled_by(visibility) & (~IS_CONFIDENTIAL if visibility.confidential else sa.true())
         yield sa.or_(is_in_audience(visibility), is_handled, is_overseen_by(visibility), has_number)
 

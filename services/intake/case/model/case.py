@@ -106,7 +106,7 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def lacks_directions(self) -> bool:
-        """Whether it is a danger that has no place, and whose text a rescuer may not read."""
+        """Whether a rescuer could not find this danger: it has no place, and they may not read its text."""
         has_place = self.is_placed or self.place.address or self.place.point or self.place.mention
         is_withheld = self.is_complaint or (self.confidential and self.redaction is None)
         return self.danger.is_active and is_withheld and not has_place
@@ -213,15 +213,18 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
         """Whether a written answer is allowed. A danger or an incident always needs a check on site."""
         if self.danger.is_active or self.is_incident or self.traits.serves(*DANGERS, Purpose.WATCH_ALARM):
             return False
-        return PROCEDURES[self.procedure].may_be_written or (
-            self.traits.has(Flag.ENQUIRY) and not self.is_complaint
-        )
+        is_plain_enquiry = self.traits.has(Flag.ENQUIRY) and not self.is_complaint
+        return PROCEDURES[self.procedure].may_be_written or is_plain_enquiry
 
     @property
     def is_written(self) -> bool:
-        """书面答复: whether the result needs no photo and no check."""
+        """书面答复: whether the case is answered in writing, so that its result needs no photo and no check.
+
+        The category decides, unless a choice was made for this case.
+        """
         chosen = self.work.asks_written
-        return (self.traits.has(Flag.WRITTEN) if chosen is None else chosen) and self.may_be_written
+        is_wanted = self.traits.has(Flag.WRITTEN) if chosen is None else chosen
+        return is_wanted and self.may_be_written
 
     @property
     def conclusion(self) -> Conclusion | None:
@@ -336,12 +339,16 @@ class Case(msgspec.Struct, frozen=True, kw_only=True, dict=True):
         return () if self.holds_danger and is_urgent_work else petition.answered_before
 
     def with_changes(self, **changes: Any) -> Case:
-        """Return a copy of the case with some fields changed, whichever of its `PARTS` they are in."""
-        of_parts: dict[str, dict[str, Any]] = {}
+        """Return a copy of the case with some fields changed, whichever of its `PARTS` they are in.
+
+        For example, `lead=...` changes `work.lead`. If a new `work` is given too, the lead is set in that.
+        """
+        by_part: dict[str, dict[str, Any]] = {}
         for name in changes.keys() & _PART_OF.keys():
-            of_parts.setdefault(_PART_OF[name], {})[name] = changes.pop(name)
-        for part, fields in of_parts.items():
-            changes[part] = msgspec.structs.replace(changes.get(part) or getattr(self, part), **fields)
+            by_part.setdefault(_PART_OF[name], {})[name] = changes.pop(name)
+        for part, fields in by_part.items():
+            base = changes.get(part) or getattr(self, part)
+            changes[part] = msgspec.structs.replace(base, **fields)
         return msgspec.structs.replace(self, **changes)
 
     def with_danger(self, **changes: object) -> Case:
@@ -438,11 +445,11 @@ def filter_new_evidence(case: Case, evidence: Iterable[Evidence]) -> tuple[Evide
 
 
 def build_case(**fields: Any) -> Case:
-    """Build a case from the fields of its root and of its `PARTS`."""
-    parts: dict[str, Any] = {
-        part: kind(**{name: fields.pop(name) for name in kind.__struct_fields__ if name in fields})
-        for part, kind in PARTS.items()
-    }
+    """Build a case from a flat list of fields, putting each into the one of its `PARTS` that has it."""
+    parts: dict[str, Any] = {}
+    for part, kind in PARTS.items():
+        own_fields = {name: fields.pop(name) for name in kind.__struct_fields__ if name in fields}
+        parts[part] = kind(**own_fields)
     return Case(**parts, **fields)
 
 

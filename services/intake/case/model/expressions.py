@@ -25,9 +25,9 @@ def serves(*purposes: Purpose, traits: Expression = c.stated_traits) -> Conditio
 
 
 def is_private_kind(procedure: Expression, traits: Expression) -> Condition:
-    """Return whether a category makes its cases private; it is never NULL.
+    """Return the condition that a category makes its cases private; it is never NULL.
 
-    The alarm of a watch stays within its community.
+    It does if its procedure is not public, or if it is for the alarms of neighbour watches.
     """
     private = (name for name, rules in PROCEDURES.items() if not rules.public)
     return sa.or_(is_one_of(procedure, private).is_(True), serves(Purpose.WATCH_ALARM, traits=traits))

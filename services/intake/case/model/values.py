@@ -100,11 +100,14 @@ class Absence(msgspec.Struct, frozen=True, kw_only=True):
 class CasePlace(msgspec.Struct, frozen=True, kw_only=True):
     """Where a case is.
 
-    `community` and `grid` each hold the narrowest known place at or above their level, or `UNKNOWN_PLACE`.
-    `mention` is a place that the words name; it gives no access, and goes once a person settles the place.
-    `narrowed_from` is the wider place within which the lead has chosen this one.
-    `former_places` are its communities and grids before reorganisations. A case without an address follows
-    its `watch_building`: that of a missed check-in, or of an applicant who has moved.
+    If the grid is not known, `grid` has the code of the community. If that is not known either, both have the
+    code of the street or the district, or `UNKNOWN_PLACE`.
+
+    `former_places` are the case's communities and grids before reorganisations. `watch_building` is the
+    building of a case without an address: that of a missed check-in, or of an applicant who has moved.
+    `mention` is a place that the report's text names. It gives no access, and is cleared once a person
+    settles the place. `narrowed_from` is the place that the case had before its lead narrowed it down, or
+    before a danger was moved to its `mention`.
     """
 
     community: str
@@ -201,7 +204,8 @@ class Work(msgspec.Struct, frozen=True, kw_only=True):
     once any department has signed, and `returned` while the order is back with the dispatcher. `review_on` is
     the last day of the latest suspension, and `conferences` counts referrals to the joint conference. The
     city's 12345 platform wants its reply by `city_due_at`; `city_reminded` names the last reminder of that.
-    `asks_written` is the choice of a written answer or of work on site; None leaves that to the category.
+    `asks_written` is true if a written answer was chosen, and false if work on site was; None leaves that to
+    the category. `due_provisional` is true if `due_at` depends on a year without a published calendar.
     """
 
     cycle: int = 1

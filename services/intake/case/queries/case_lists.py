@@ -191,6 +191,7 @@ def _get_own_applicant(case: Case, principal: Principal) -> UUID | msgspec.Unset
 
 
 def _summarise(case: Case, wait: Wait | None, principal: Principal) -> CaseSummary:
+    """Return a case as a row of the caller's list. Their own application shows its applicant and finding."""
     disclosure = find_any_disclosure(principal, case) or OF_OTHER_RESIDENTS
     mine = case.is_reported_by(principal.account)
     fields: dict[str, Any] = collect_summary_fields(hide_unreadable(case, disclosure), disclosure, wait) | {

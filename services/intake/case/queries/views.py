@@ -227,11 +227,12 @@ def build_entry_view(
 
 
 def _find_circles(principal: Principal, case: Case) -> frozenset[Readers]:
-    """Return the groups of `Readers` that the caller is in. A party to the case never counts as staff."""
-    if any(
-        each.person_id == principal.account and each.part is PersonPart.PARTY
-        for each in get_record(case).persons
-    ):
+    """Return the groups of `Readers` that the caller is in, which decide the timeline texts that they read.
+
+    A party to the case reads only what the reporter does, even if they are staff.
+    """
+    parties = [each.person_id for each in get_record(case).persons if each.part is PersonPart.PARTY]
+    if principal.account in parties:
         return AS_REPORTER
     readers = case.restriction_for(principal.account).rules.reads
     if is_staff_for(principal, case.access_scope) and principal.has(*readers):

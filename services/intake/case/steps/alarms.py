@@ -128,7 +128,11 @@ def _compute_due_at(case: Case, *, latest: datetime) -> datetime | None:
 
 
 def apply_confirmation(case: Case, row: Row, actor: Actor, status: DangerStatus) -> Outcome:
-    """Make a case an active danger with this status, and clear the deadline for confirming it."""
+    """Make a case an active danger with this status, and clear the deadline for confirming it.
+
+    If it was not active, its alarm counts from now. A confirmation overrides whatever made the alarm less
+    pressing: that the danger was only possible, was denied, or came among a flood of guests' reports.
+    """
     alarm = case.current_alarm if case.danger.is_active else replace(case.current_alarm, since=actor.now)
     if status is DangerStatus.CONFIRMED:
         alarm = replace(alarm, possible=False, denied=False, in_flood=False)

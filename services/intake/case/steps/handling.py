@@ -23,10 +23,16 @@ def change_handling(case: Case, command: ChangeHandling, principal: Principal, *
     if command.written == is_written:
         raise Invalid("the case is handled in this way already; choose the other", field="written")
     changes: dict[str, object] = {"asks_written": command.written}
-    event_fields: dict[str, object] = {"department" if row.target in FOLLOWED_UP else "lead": case.work.lead}
+    # Each target state has an event of its own, with different fields.
+    event_fields: dict[str, object]
     if row.target is State.CLOSED:
+        # A written answer to an anonymous report leaves nothing to check and nobody to ask.
         event_fields = {"closure": Closure.ANONYMOUS}
-        changes |= event_fields | {"closed_at": actor.now}
+        changes |= {"closure": Closure.ANONYMOUS, "closed_at": actor.now}
+    elif row.target in FOLLOWED_UP:
+        event_fields = {"department": case.work.lead}
+    else:
+        event_fields = {"lead": case.work.lead}
     detail = {"written": str(command.written).lower(), "reason": reason}
     return advance(case, row, actor, changes=changes, detail=detail, event_fields=event_fields)
 

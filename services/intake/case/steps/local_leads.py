@@ -71,9 +71,9 @@ def find_street_office(case: Case, offices: Iterable[LocalLead]) -> str | None:
 
 
 def _may_show(local: LocalLead, case: Case) -> bool:
-    """Return whether a case lies in a local body's area, and is safe to show to that body.
+    """Return whether a case lies in the area of a property company or street office, and may be shown to it.
 
-    It is not safe if it is confidential or a danger, or if its words blame the body.
+    It may not if it is confidential or a danger, or if its words blame that company or office.
     """
     return covers(local, case) and not (
         case.confidential or case.danger.is_active or is_blamed(local, _list_texts(case))
@@ -103,7 +103,11 @@ def finds_fault(text: str) -> bool:
 
 
 def _is_responsible_for(local: LocalLead, category: Category) -> bool:
-    """Return whether a body's remit names a category, or the category is led by street offices."""
+    """Return whether a property company or street office is responsible for a category.
+
+    It is if its remit names the category. A street office also takes the categories marked `street_leads`,
+    as far as their traits and urgency allow.
+    """
     if category.code in local.remit.categories:
         return True
     kind = local.remit.kind

@@ -144,11 +144,11 @@ def report(command: ReportCase, principal: Principal, context: ReportContext, *,
 
 
 def _needs_place_review(case: Case) -> bool:
-    """Return whether an ordinary report needs a dispatcher to accept its place, or to ask for one."""
-    is_unknown = case.report.reported_by is By.RESIDENT and case.place.grid == UNKNOWN_PLACE
-    return case.classification.urgency is not Urgency.URGENT and (
-        is_unknown or case.place.mention is not None
-    )
+    """Return whether a dispatcher must settle a report's place first. An urgent report does not wait."""
+    if case.classification.urgency is Urgency.URGENT:
+        return False
+    resident_gave_no_place = case.report.reported_by is By.RESIDENT and case.place.grid == UNKNOWN_PLACE
+    return resident_gave_no_place or case.place.mention is not None
 
 
 def _add_files(case: Case, evidence: tuple[Evidence, ...]) -> Case:

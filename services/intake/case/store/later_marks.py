@@ -33,7 +33,10 @@ _RECENT = sa.text(
 
 
 class LaterMark(msgspec.Struct, frozen=True):
-    """A change of a case's confidentiality. `role` made the case confidential; None means that it ended."""
+    """A change of a case's confidentiality after it was reported.
+
+    `role` is the role that made the case confidential, or None if the case has stopped being confidential.
+    """
 
     case_id: UUID
     role: By | None
@@ -50,8 +53,11 @@ def note_change(case: Case, before: Case | None, uow: UnitOfWork) -> None:
 
 
 def _find_marker(case: Case) -> By | None:
-    """Return the role that made a case confidential, or None. For a complaint, it is the dispatcher."""
-    return (case.confidential_by or By.DISPATCHER) if case.confidential else None
+    """Return the role that made a case confidential, or None if it is not confidential."""
+    if not case.confidential:
+        return None
+    # A complaint is confidential without anybody's mark, and counts as marked by the dispatcher.
+    return case.confidential_by or By.DISPATCHER
 
 
 def list_later_marks(database: Database, _context: Context, _query: ListLaterMarks) -> dict[UUID, str | None]:

@@ -92,7 +92,11 @@ def _load_own(new: Case, known: _Reports, uow: UnitOfWork) -> Iterator[Case | No
 
     Cases that this session may not open are left out, because a relative may be using the session.
     """
-    own = (each for by, each in known if by == new.report.reporter_id and uow.principal.may_open(each))
+    own = (
+        case_id
+        for reporter_id, case_id in known
+        if reporter_id == new.report.reporter_id and uow.principal.may_open(case_id)
+    )
     return map(uow.store(CaseStore).get, own)
 
 

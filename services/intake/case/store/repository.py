@@ -95,11 +95,9 @@ def collect_indexed_fields(case: Case) -> terms.IndexedFields:
     fields = terms.IndexedFields(**copy_fields(case, terms.IndexedFields._fields))
     held = case.privacy.held.files if case.privacy.held else ()
     spoken = [each.transcript for each in case.documents if each.transcript and each.media_id not in held]
-    return (
-        fields._replace(text="\n".join((case.report.text, *spoken)))
-        if spoken and not case.has_papers
-        else fields
-    )
+    if not spoken or case.has_papers:
+        return fields
+    return fields._replace(text="\n".join((case.report.text, *spoken)))
 
 
 def _build_index_entry(case: Case) -> terms.IndexEntry:

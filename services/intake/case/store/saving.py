@@ -97,7 +97,9 @@ def list_vacant_roles(uow: UnitOfWork, grid: str, community: str, lead: str | No
     their own street.
     """
     vacant = load_vacancies(uow).list_roles_at(grid, community)
-    unit = None if lead is None or Role.CLERK in vacant else uow.store(DepartmentStore).get(lead)
+    if lead is None or Role.CLERK in vacant:
+        return vacant
+    unit = uow.store(DepartmentStore).get(lead)
     is_street = unit is not None and unit.remit is not None and unit.remit.kind is RemitKind.STREET
     return (*vacant, Role.CLERK) if is_street else vacant
 
@@ -203,6 +205,7 @@ def refresh_pages(case: Case, uow: UnitOfWork, *, of_reporter: bool) -> None:
         place_unconfirmed=case.is_place_unconfirmed,
         watch_alarm=case.is_watch_alarm,
     )
+    # The event is no part of the case's own sequence, so it gets a subject of its own.
     subject = str(uuid7())
     uow.outbox.event(event, subject=subject, sequence=1, ordering_key=subject)
 

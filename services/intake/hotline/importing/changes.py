@@ -26,20 +26,22 @@ from contracts.states import CaseState
 _ENDED = frozenset({CaseState.CLOSED, CaseState.ARCHIVED, CaseState.REFUSED, CaseState.CANCELLED})
 
 
-def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: str) -> TicketChange:
+def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, withdrawal: str) -> TicketChange:
     """Return the changes that a row of an imported file makes to its ticket. An empty cell removes nothing.
 
-    The row's text and address are included even if unchanged; the caller drops them if nothing is new. If the
-    case was withdrawn, `answer` is the reason that was given. When the city sends a ticket back (a return),
-    that is recorded even for a new ticket, so that a later file does not repeat it.
+    A row may send the ticket back (a return), or change its urgency, confidentiality, wording or deadline.
+    For a new ticket `case` is None, and only a return is recorded, so that a later file does not repeat it.
+    The wording is included even if unchanged; the caller drops it if nothing is new.
+
+    The ids of the commands are derived from `key`. `withdrawal` is why the case was withdrawn, or "".
     """
     change = TicketChange(row=row.row)
     sent_back = row.sent_back
     number = row.number
     # `or None` turns UNSET into None.
     returns = (case.returns or None) if case else None
-    if sent_back and answer.startswith(OWN_ANSWER):
-        # The district has not sent this ticket back, so any return is the city's.
+    if sent_back and withdrawal.startswith(OWN_ANSWER):
+        # The hotline answered this ticket itself and did not send it back, so any return is the city's.
         sent_back = replace(sent_back, notice=replace(sent_back.notice, is_explicit=True))
     if sent_back and (returns is None or returns.is_new(sent_back.notice)):
         change.returned = _describe_return(row, sent_back, case)
@@ -55,14 +57,16 @@ def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: 
         change.unclear_return = _describe_return(row, sent_back, case)
     if case is None or returns is None:
         return change
-    if row.urgency not in {"", case.urgency} or (row.confidential and not case.confidential):
+    has_new_urgency = row.urgency not in {"", case.urgency}
+    if has_new_urgency or (row.confidential and not case.confidential):
         change.updating = UpdateTicket(
             command_id=uuid5(key, f"update {number}"),
             ticket=number,
             urgency=row.urgency,
             confidential=row.confidential,
         )
-    change.reworded = wording = _build_wording(row, case, is_returned=change.returned is not None)
+    wording = _build_wording(row, case, is_returned=change.returned is not None)
+    change.reworded = wording
     if wording:
         change.adding = AddTicketChanges(
             command_id=uuid5(key, f"changes {number}"),
@@ -70,7 +74,9 @@ def plan_change(row: RowContent, case: TicketCase | None, key: UUID, *, answer: 
             text=wording.text,
             address=wording.address,
         )
-    if change.returned or (due_at := row.due_at) is None:
+    due_at = row.due_at
+    # A new return carries the row's deadline itself.
+    if change.returned or due_at is None:
         return change
     # A file from before a return does not bring its old deadline back.
     if due_at not in (case.due_at, *returns.former_due_ats):
@@ -95,15 +101,21 @@ def _describe_return(row: RowContent, found: ReturnRow, case: TicketCase | None)
 
 
 def _build_wording(row: RowContent, case: TicketCase, *, is_returned: bool) -> RewordedTicket | None:
-    """Return a row's text and address without the notice of a return, to compare them with its case."""
+    """Return a row's text and address without the notice of a return, to compare them with its case.
+
+    `is_returned` says that the row is a new return. New words are added to a case only if it has not ended,
+    or is being returned.
+    """
     is_added = case.state not in _ENDED or is_returned
-    if row.plain_text is not None and not is_added:
+    has_danger_in_other_cells = row.plain_text is not None
+    if has_danger_in_other_cells and not is_added:
         # The row reports a new danger, which gets a case of its own.
         return None
     text = row.text if row.plain_text is None else row.plain_text
     if row.sent_back:
-        # Remarks may grow after the reason of a return that is known.
-        text = _remove_return(text, row.sent_back.reason if is_returned or not is_added else "")
+        # If an open case knows this return, its reason stays in the text: new remarks may be appended to it.
+        keeps_reason = is_added and not is_returned
+        text = _remove_return(text, "" if keeps_reason else row.sent_back.reason)
     return RewordedTicket(
         row=row.row,
         case_id=case.case_id,
@@ -114,15 +126,17 @@ def _build_wording(row: RowContent, case: TicketCase, *, is_returned: bool) -> R
 
 
 def _remove_return(text: str, reason: str) -> str:
-    """Return a ticket's text without the label of a return, and without its reason after that label."""
+    """Return a ticket's text without the label of a return, such as 【退回重办】, and the `reason` after it.
+
+    The ticket's words and its remarks are treated separately, as each may have a label.
+    """
 
     def remove(part: str) -> str:
         if (label := RETURN_LABEL.search(part)) is None:
             return part
-        sentences = (
-            part[: label.start()].strip().rstrip("。"),
-            part[label.end() :].strip().removeprefix(reason),
-        )
-        return "。".join(filter(None, sentences))
+        before = part[: label.start()].strip().rstrip("。")
+        after = part[label.end() :].strip().removeprefix(reason)
+        return "。".join(filter(None, (before, after)))
 
-    return REMARKS.join(filter(None, map(remove, text.split(REMARKS))))
+    parts = [remove(each) for each in text.split(REMARKS)]
+    return REMARKS.join(filter(None, parts))

@@ -20,22 +20,22 @@ def match_row(row: RowWords, known: Mapping[str, TicketCase]) -> RowMatch:
     A ticket that the city sends back may have a suffix on its number. Such a row is matched by `row.base`,
     the number without the suffix.
     """
-    own = known.get(normalise_ticket_number(row.number))
-    case = own or known.get(normalise_ticket_number(row.base or ""))
+    exact_match = known.get(normalise_ticket_number(row.number))
+    case = exact_match or known.get(normalise_ticket_number(row.base or ""))
     if case is None:
         return RowMatch()
     # A withheld excerpt cannot be compared, so the row is taken to be the same matter.
-    is_same = case.withheld or _contains(row.text, remove_remarks(case.excerpt))
+    is_same_matter = case.withheld or _contains(row.text, remove_remarks(case.excerpt))
     # A suffix such as -1 may also number the parts of a ticket. It means a return only if the row says so,
     # or if the same text comes again after a result.
     had_result = not case.withheld and case.returns and (case.returns.has_ended or case.returns.times)
-    is_return = is_same and (row.names_return or row.is_marked or had_result)
-    if not (own or is_return):
+    is_return = is_same_matter and (row.names_return or row.is_marked or had_result)
+    if not (exact_match or is_return):
         return RowMatch()
     return RowMatch(
         case_id=case.case_id,
-        has_suffix=own is None,
-        other_text=None if is_same else case.excerpt,
+        has_suffix=exact_match is None,
+        other_text=None if is_same_matter else case.excerpt,
         is_unchanged=case.text_digest == hash_ticket_text(row.text),
         has_ended=case.state in WITH_OUTCOME,
     )

@@ -70,7 +70,10 @@ def plan_import(rows: Sequence[RowOutline], known: Collection[str], raised: set[
 
 
 def _choose_owners(rows: Sequence[RowOutline]) -> tuple[dict[str, RowOutline], list[SheetFault]]:
-    """Accept the first faultless row of each ticket; return these by key, and the other rows' faults."""
+    """Choose the row that owns each ticket number: the first with that number that has no fault.
+
+    Returns these rows by their normalised ticket numbers, and the faults of all other rows.
+    """
     owners: dict[str, RowOutline] = {}
     faults = []
     for each in rows:
@@ -105,20 +108,28 @@ def _find_renumberings(tickets: Collection[RowOutline]) -> dict[str, Renumbering
     A case qualifies if the file now has another text under its number, and has the case's own text under
     exactly one new number.
     """
-    new, found = dict[str, list[str]](), {}
+    new_numbers_by_text: dict[str, list[str]] = {}
     for each in tickets:
         if each.match.case_id is None:
-            new.setdefault(remove_remarks(each.excerpt), []).append(each.number)
+            new_numbers_by_text.setdefault(remove_remarks(each.excerpt), []).append(each.number)
+    found = {}
     for each in tickets:
-        text = _get_other_text(each)
+        case_text = _get_other_text(each)
         case_id = each.match.case_id
-        if case_id and text is not None and len(right := new.pop(remove_remarks(text), [])) == 1:
-            found[each.number] = Renumbering(case_id=case_id, ticket=right[0])
+        if case_id is None or case_text is None:
+            continue
+        new_numbers = new_numbers_by_text.pop(remove_remarks(case_text), [])
+        if len(new_numbers) == 1:
+            found[each.number] = Renumbering(case_id=case_id, ticket=new_numbers[0])
     return found
 
 
 def _get_other_text(row: RowOutline) -> str | None:
-    """Return the excerpt of the case under the row's ticket number, if the row is about another matter."""
+    """Return the excerpt of the case that has the row's ticket number, if the row is about another matter.
+
+    Returns None if the matter is the same, or there is no such case.
+    """
+    # A row with dangers in other cells is compared with those added to its text.
     return (row.with_danger or row.match).other_text
 
 

@@ -24,6 +24,7 @@ def _match_rows(database: Database, principal: Principal, query: asks.MatchRows)
 
 
 def _plan_import(database: Database, principal: Principal, query: asks.PlanImport) -> asks.ImportPlan:
+    """Return the plan for a file, after looking up the tickets it quotes and the dangers raised before."""
     numbers = (number for each in query.rows for number in each.quoted)
     known = _index(find_tickets(database, principal, FindTickets(tickets=tuple(numbers))).items)
     digests = [digest for each in query.rows for digest in (*each.own_digests, *each.stray_digests)]
@@ -33,20 +34,25 @@ def _plan_import(database: Database, principal: Principal, query: asks.PlanImpor
 def _plan_changes(
     database: Database, principal: Principal, query: asks.PlanChanges
 ) -> list[asks.TicketChange]:
+    """Return what each row changes in its ticket, after looking up the cases and why any were withdrawn."""
     numbers = tuple(each.number for each in query.rows if not each.is_new)
     known = _index(find_tickets(database, principal, FindTickets(tickets=numbers)).items)
-    changes = {}
     returned = FindTicketResults(tickets=tuple(each.number for each in query.rows if each.sent_back))
     withdrawals = find_ticket_results(database, principal, returned).withdrawals if returned.tickets else {}
+    changes = {}
     for row in query.rows:
-        case = known.get(key := normalise_ticket_number(row.number))
+        key = normalise_ticket_number(row.number)
+        case = known.get(key)
         withdrawal = withdrawals.get(case.case_id) if case else None
-        changes[key] = plan_change(row, case, query.key, answer=withdrawal.text if withdrawal else "")
+        changes[key] = plan_change(row, case, query.key, withdrawal=withdrawal.text if withdrawal else "")
     # Keep a row's wording only if it says something that its case does not have yet.
-    reworded = find_changed(database, principal, [each.adding for each in changes.values() if each.adding])
-    for key, each in changes.items():
-        each.reworded = each.reworded if key in reworded else None
-        each.adding = each.adding if each.reworded and each.reworded.is_added else None
+    with_news = find_changed(database, principal, [each.adding for each in changes.values() if each.adding])
+    for key, change in changes.items():
+        if key not in with_news:
+            change.reworded = None
+        # The new wording of a case that has ended is reported, but not added to it.
+        if not (change.reworded and change.reworded.is_added):
+            change.adding = None
     return list(changes.values())
 
 

@@ -90,7 +90,8 @@ def answer(command: AnswerOutcome, uow: UnitOfWork) -> CaseReceipt:
 def take_as_answer(said: Any, uow: UnitOfWork) -> CaseReceipt | None:
     """Treat a return visit or a reopening of a merged report as the answer to "Is it fixed?".
 
-    Returns None, which leaves the command to its usual handler, unless the work on the main case is finished.
+    `said` is any command. The result is None, which leaves the command to its usual handler, if it is of
+    another kind or the work on the main case is not finished.
     """
     is_answer = isinstance(said, RecordSatisfied | RecordDissatisfied | ReopenCase)
     if not is_answer or uow.store(Finishes).of(load_for_command(uow, said.case_id)) is None:

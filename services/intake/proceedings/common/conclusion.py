@@ -89,6 +89,7 @@ def record_conclusion(case: Case, command: ConcludeCase, actor: Actor, *, copied
 
 
 def _clean_facts(facts: str) -> str:
+    """Return the cleaned facts of a conclusion, which may be empty. Raises: Invalid, TextTooLong."""
     if cleaned := validation.clean_text(facts, "facts"):
         guards.check_length(cleaned)
     return cleaned
@@ -132,7 +133,7 @@ def follow_up(case: Case, command: FollowUpCase, principal: Principal, *, now: d
 
 
 def _mark_follow_up(check: Outcome) -> Outcome:
-    """Mark a check as a follow-up, whose text has other readers than that of a check on site."""
+    """Mark the timeline entries of a check as a follow-up 回访. The mark decides who may read their text."""
     mark = {timeline_details.FOLLOW_UP: "true"}
     return check._replace(entries=tuple(replace(each, detail=each.detail | mark) for each in check.entries))
 
