@@ -110,13 +110,13 @@ def _parse(given: Object) -> Subtotal:
 
 
 def _minimum_faults(online: Object, *, counted: int) -> Iterator[Fault]:
-    """Online ballots are all counted if they reach the minimum, and otherwise all destroyed."""
+    """Yield a fault unless the online ballots were all counted, or all destroyed for being too few."""
     minimum, destroyed = online["minimum"], online["destroyed"]
     if type(minimum) is not int or type(destroyed) is not int:
         raise TypeError("online")
-    if minimum != FEWEST or not (
-        counted >= minimum and destroyed == 0 if counted else 0 <= destroyed < minimum
-    ):
+    all_counted = counted >= minimum and destroyed == 0
+    all_destroyed = counted == 0 and 0 <= destroyed < minimum
+    if minimum != FEWEST or not (all_counted or all_destroyed):
         yield fault("online_minimum", counted=counted, destroyed=destroyed)
 
 

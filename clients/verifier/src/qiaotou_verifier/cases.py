@@ -17,6 +17,7 @@ VISITS = ("record_satisfied", "record_dissatisfied")
 SATISFIED_FROM = 4
 # Stands for the place of a case that is published without one.
 WITHHELD = "-"
+# For each step that corrects an earlier entry, the step of that entry.
 AMENDS = {
     "correct_rating": "record_satisfied",
     "reopen": "record_satisfied",
@@ -197,15 +198,21 @@ def _rebuild_case(life: list[Object]) -> Case:
 
 
 def amend(life: list[Object]) -> list[Object]:
-    """Return a case's entries as they count after their later corrections. Raises: LookupError."""
+    """Return a case's entries with each correction applied to the latest entry of the step that it corrects.
+
+    An entry that is marked `late` does not count. Raises: LookupError if there is no entry to correct.
+    """
     counted = list(life)
-    latest: dict[str, int] = {}
+    latest_index: dict[str, int] = {}
     for index, entry in enumerate(life):
         step, facts = entry["step"], entry["facts"]
         if facts and step in AMENDS:
-            at = latest[AMENDS[step]]
-            is_void = step == "reopen"
-            counted[at] = life[at] | {"late": is_void, "facts": {} if is_void else life[at]["facts"] | facts}
+            target = latest_index[AMENDS[step]]
+            if step == "reopen":
+                # The reopening has withdrawn the rating.
+                counted[target] = life[target] | {"late": True, "facts": {}}
+            else:
+                counted[target] = life[target] | {"late": False, "facts": life[target]["facts"] | facts}
         elif not entry["late"]:
-            latest[step] = index
+            latest_index[step] = index
     return counted

@@ -83,66 +83,82 @@ def verify(folder: Path, *, key: str | None = None) -> Report:
 
 
 def _recompute(publication: Publication) -> _Recomputed:
-    tree, said = publication.lines("places.jsonl"), publication.lines("figures.jsonl")
-    terms = _read_terms(
-        publication, {each["code"]: each["parent"] for each in tree if each["tier"] == "grid"}
-    )
+    """Recompute the figures and ranks from the events, and compare them with the published ones."""
+    tree = publication.lines("places.jsonl")
+    published = publication.lines("figures.jsonl")
+    community_of = {each["code"]: each["parent"] for each in tree if each["tier"] == "grid"}
+    terms = _read_terms(publication, community_of)
     cases = list(read_cases(publication.lines("events.jsonl")))
-    ratings = [line for line in said if line["figure"] == overall.NAME]
+    ratings = [line for line in published if line["figure"] == overall.NAME]
     above_grids = {places.UNKNOWN, *(each["code"] for each in tree if each["tier"] != "grid")}
-    # A group may have only withheld cases, or only the ratings of merged reports.
-    groups = [
-        (line["scope"], line["group"])
-        for line in ratings
-        if (line["scope"] == "community" and line["group"] in {*above_grids, places.CONFIDENTIAL})
-        or (line["scope"] in ("department", "category") and line["added"] > 0)
-    ]
-    found = figures(cases, terms, groups)
-    shares = places.find_shares(_read_ratios(said), found)
-    whole = places.distribute(shares, found)
+    groups = [(line["scope"], line["group"]) for line in ratings if _may_lack_cases(line, above_grids)]
+    from_events = figures(cases, terms, also=groups)
+    # The events give a withheld case no place, so each community's share comes from its published figures.
+    shares = places.find_shares(_read_ratios(published), from_events)
+    whole = places.distribute(shares, from_events)
+    # The events lack the ratings of merged reports: take that figure as published, and check it below.
     whole |= {
-        key: ratio
-        for key, ratio in overall.read_figures(ratings).items()
-        if (*key[:2], "satisfaction") in whole
+        (scope, group, name): ratio
+        for (scope, group, name), ratio in overall.read_figures(ratings).items()
+        if (scope, group, "satisfaction") in whole
     }
     whole |= places.add_up_streets(whole, tree)
-    known = {WITHHELD, *above_grids, *terms.community_of}
+    listed_places = {WITHHELD, *above_grids, *terms.community_of}
     ranks = rankings(whole, terms)
     findings = [
         *(
             Finding("events", f"{each.number}: its place is not listed")
             for each in cases
-            if each.place not in known
+            if each.place not in listed_places
         ),
         *_check_figures(publication, whole),
-        *(Finding("figures", text) for text in places.check_shares(shares, found)),
+        *(Finding("figures", text) for text in places.check_shares(shares, from_events)),
         *(Finding("figures", text) for text in overall.differences(ratings, whole, cases, terms)),
         *_check_rankings(publication, ranks),
     ]
     return _Recomputed(cases, whole, ranks, findings)
 
 
+def _may_lack_cases(rating_line: Object, above_grids: set[str]) -> bool:
+    """Return whether a group may have figures although the events put no case in it.
+
+    A place may have only withheld cases, and a department or a category only the ratings of merged reports.
+    """
+    if rating_line["scope"] == "community":
+        return rating_line["group"] in {*above_grids, places.CONFIDENTIAL}
+    return rating_line["scope"] in ("department", "category") and bool(rating_line["added"] > 0)
+
+
 def _recompute_earlier_format(publication: Publication) -> _Recomputed:
-    """Recompute a publication that has the withheld cases in a grid and a community of their own."""
-    grids = {each["grid"]: each["community"] for each in publication.lines("places.jsonl")}
-    terms, entries = _read_terms(publication, grids), publication.lines("events.jsonl")
+    """Recompute a publication of the formats 1 to 3.
+
+    These count the withheld cases as one more grid and community, and are checked that way. The figures and
+    ranks that are returned have those cases in their real communities, as in the current format.
+    """
+    community_of = {each["grid"]: each["community"] for each in publication.lines("places.jsonl")}
+    terms = _read_terms(publication, community_of)
+    entries = publication.lines("events.jsonl")
     cases = list(read_cases(map(earlier_formats.convert_entry, entries)))
-    found, ratings = figures(cases, terms), publication.lines(SATISFACTION)
+    from_events = figures(cases, terms)
+    ratings = publication.lines(SATISFACTION)
     shares = _read_ratios(
         [each | {"scope": "community", "group": each["community"]} for each in publication.lines(UNPLACED)]
     )
-    whole = places.distribute(shares, found)
-    real = terms._replace(community_of={grid: above for grid, above in grids.items() if grid != WITHHELD})
+    whole = places.distribute(shares, from_events)
+    real_grids = {grid: community for grid, community in community_of.items() if grid != WITHHELD}
+    # Intensity is per grid and day, so the extra grid must leave its denominator.
     intensity = ("district", "*", "intensity")
-    whole[intensity] = Ratio(whole[intensity].numerator, len(real.community_of) * terms.working_days)
-    wrong = overall.differences(ratings, whole, cases, terms) if publication.has(SATISFACTION) else ()
+    whole[intensity] = Ratio(whole[intensity].numerator, len(real_grids) * terms.working_days)
+    rating_faults = overall.differences(ratings, whole, cases, terms) if publication.has(SATISFACTION) else ()
     findings = [
-        *(Finding("events", text) for text in earlier_formats.check_entries(entries, grids)),
-        *_check_figures(publication, found),
-        *(Finding("figures", text) for text in (*places.check_shares(shares, found), *wrong)),
-        *_check_rankings(publication, rankings(found, terms)),
+        *(Finding("events", text) for text in earlier_formats.check_entries(entries, community_of)),
+        *_check_figures(publication, from_events),
+        *(Finding("figures", text) for text in (*places.check_shares(shares, from_events), *rating_faults)),
+        *_check_rankings(publication, rankings(from_events, terms)),
     ]
-    return _Recomputed(cases, whole | overall.read_figures(ratings), rankings(whole, real), findings)
+    whole_with_ratings = whole | overall.read_figures(ratings)
+    ranks = rankings(whole, terms._replace(community_of=real_grids))
+    return _Recomputed(cases, whole_with_ratings, ranks, findings)
 
 
 def _read_ratios(lines: list[Object]) -> dict[Key, Ratio]:

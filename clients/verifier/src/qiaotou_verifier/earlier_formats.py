@@ -9,7 +9,10 @@ from qiaotou_verifier.files import Object
 
 
 def convert_entry(entry: Object) -> Object:
-    """Return an entry as it was recorded, with its grid as its place."""
+    """Return an entry in the current format, which has the facts as first recorded, and `place` for `grid`.
+
+    In the earlier formats, an entry that was corrected later keeps its first facts in `recorded`.
+    """
     if "recorded" in entry:
         return entry | {"late": False, "facts": entry["recorded"]}
     facts = entry["facts"]
@@ -17,14 +20,19 @@ def convert_entry(entry: Object) -> Object:
 
 
 def check_entries(entries: list[Object], community_of: dict[str, str]) -> Iterator[str]:
-    """Yield where entries repeat their community or their later corrections wrongly."""
+    """Yield a fault for each case that contradicts itself in what the earlier formats say twice.
+
+    A report names both its grid and its community, and a corrected entry repeats its correction's facts.
+    """
     for number, group in groupby(entries, key=itemgetter("number")):
         life = list(group)
-        facts = life[0]["facts"]
-        if community_of.get(facts.get("grid"), "") != facts.get("community"):
+        report = life[0]["facts"]
+        if community_of.get(report.get("grid"), "") != report.get("community"):
             yield f"{number}: its grid is not its community's"
         try:
-            holds = amend([convert_entry(each) for each in life])[1:] == life[1:]
+            amended = amend([convert_entry(each) for each in life])
+            # The report is left out, since converting it adds `place`.
+            holds = amended[1:] == life[1:]
         except LookupError:
             holds = False
         if not holds:

@@ -11,40 +11,53 @@ UNKNOWN, CONFIDENTIAL = "unknown", "confidential"
 Shares = Mapping[Key, Ratio]
 
 
-def find_shares(said: Mapping[Key, Ratio], found: Mapping[Key, Ratio]) -> Shares:
-    """Return by how much each community's published figure exceeds that of the cases published in it."""
-    return {
-        key: Ratio(said[key].numerator - own.numerator, said[key].denominator - own.denominator)
-        for key, own in found.items()
-        if key[0] == "community" and key in said and said[key] != own
-    }
+def find_shares(published: Mapping[Key, Ratio], found: Mapping[Key, Ratio]) -> Shares:
+    """Return each community's share of the withheld cases, which are published without a place.
+
+    A share is what the `published` figure has beyond the one `found` in the events: 9/12 and 7/8 give 2/4.
+    """
+    shares: dict[Key, Ratio] = {}
+    for key, own in found.items():
+        scope, _, _ = key
+        total = published.get(key, own)
+        if scope == "community" and total != own:
+            shares[key] = Ratio(total.numerator - own.numerator, total.denominator - own.denominator)
+    return shares
 
 
 def check_shares(shares: Shares, found: Mapping[Key, Ratio]) -> Iterator[str]:
-    """Yield where the communities' shares are not those of the withheld cases."""
-    for key, (above, below) in shares.items():
+    """Yield a fault for each impossible share, and where the shares do not add up to the withheld cases.
+
+    The denominator of `intensity` counts grids and days, so withheld cases add nothing to it.
+    """
+    for key, (part, out_of) in shares.items():
         _, community, name = key
-        is_possible = above >= 0 and (below == 0 if name == "intensity" else above <= below)
-        if not is_possible or key not in found or ("community", WITHHELD, name) not in found:
-            yield f"community {community} {name}: {above}/{below} cannot come from cases without a place"
+        is_possible = part >= 0 and (out_of == 0 if name == "intensity" else part <= out_of)
+        has_withheld_cases = ("community", WITHHELD, name) in found
+        if not (is_possible and key in found and has_withheld_cases):
+            yield f"community {community} {name}: {part}/{out_of} cannot come from cases without a place"
     for (scope, group, name), ratio in found.items():
         if (scope, group) == ("community", WITHHELD):
-            total = _add(*(share for key, share in shares.items() if key[2] == name))
+            total = _add(*(share for (_, _, figure), share in shares.items() if figure == name))
             if total != (ratio.numerator, 0 if name == "intensity" else ratio.denominator):
                 yield f"the communities' shares of {name} do not add up to the cases without a place"
 
 
 def distribute(shares: Shares, found: Mapping[Key, Ratio]) -> dict[Key, Ratio]:
-    """Return the figures with the withheld cases in their communities, and so without the grids."""
-    return {
-        key: _add(ratio, shares[key]) if key in shares else ratio
-        for key, ratio in found.items()
-        if key[0] != "grid" and key[1] != WITHHELD
-    }
+    """Return the figures with the withheld cases moved from their own group into the communities.
+
+    Grids are left out, because nothing says which grid a withheld case is in.
+    """
+    whole: dict[Key, Ratio] = {}
+    for key, ratio in found.items():
+        scope, group, _ = key
+        if scope != "grid" and group != WITHHELD:
+            whole[key] = _add(ratio, shares[key]) if key in shares else ratio
+    return whole
 
 
 def add_up_streets(whole: Mapping[Key, Ratio], tree: list[Object]) -> dict[Key, Ratio]:
-    """Return the figures by street. What lies in no street stands beside the streets."""
+    """Return each street's figures as the sum of its communities'. A community in no street keeps its row."""
     streets = {each["code"] for each in tree if each["tier"] == "street"}
     street_of = {each["code"]: each["parent"] for each in tree if each["parent"] in streets}
     parts: dict[Key, list[Ratio]] = defaultdict(list)

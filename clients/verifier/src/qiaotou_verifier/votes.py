@@ -143,8 +143,9 @@ def _receipt_faults(kept: Kept) -> Iterator[Fault]:
 
 
 def _check_unlisted_receipt(kept: Kept, why: Fault) -> Line:
-    if found := list(_receipt_faults(kept)):
-        return Line("receipt", State.FAILS, found)
+    """Check a receipt by itself, since the bundle lists no ballots to look it up in, for the reason `why`."""
+    if faults := list(_receipt_faults(kept)):
+        return Line("receipt", State.FAILS, faults)
     return Line("receipt", State.NOT_DONE, [why])
 
 
