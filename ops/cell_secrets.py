@@ -24,7 +24,10 @@ class LostSecretsError(OperatorError):
 
 
 class CellSecrets:
-    """The secrets in a cell's `folder`. `locked` and `has_data` are the cell's methods of those names."""
+    """The passwords and keys in a cell's `folder`: those that it generates, and those that the operator sets.
+
+    `locked` takes one of the cell's locks by name. `has_data` says whether any data depend on the secrets.
+    """
 
     def __init__(
         self,

@@ -52,10 +52,11 @@ _DIAGNOSES = ("doctor", "status")
 
 
 class _LazyCommands(UserDict[str, Any]):
-    """Imports a command when it is looked up."""
+    """The commands by name. Each is stored as `module:function`, and imported only when it is looked up."""
 
     def __getitem__(self, name: str) -> Any:
-        return resolve_name(f"ops.commands.{self.data[name][0]}")
+        location, _summary = self.data[name]
+        return resolve_name(f"ops.commands.{location}")
 
 
 class _Group(click.Group):

@@ -17,10 +17,10 @@ _CATEGORIES = (SNOW, CABLES, DOORS)
 
 class _Street(NamedTuple):
     code: str
-    office: str
-    zh: str
-    en: str
-    communities: range
+    office_code: str
+    name_zh: str
+    name_en: str
+    community_numbers: range
 
 
 # `s01` is the street that the reform abolishes.
@@ -32,9 +32,9 @@ _STREETS = (
 )
 OFFICES = tuple(
     Department(
-        code=each.office,
-        name_zh=f"{each.zh}街道办事处(虚构)",
-        name_en=f"{each.en} street office (fictional)",
+        code=each.office_code,
+        name_zh=f"{each.name_zh}街道办事处(虚构)",
+        name_en=f"{each.name_en} street office (fictional)",
         browser_only=True,
         remit=Remit(kind=RemitKind.STREET, supervisor="DDC", places=(each.code,), categories=_CATEGORIES),
     )
@@ -50,13 +50,13 @@ def add_streets(places: list[Place]) -> list[Place]:
             code=each.code,
             tier=Tier.STREET,
             parent=district.code,
-            name_zh=f"{each.zh}街道(虚构)",
-            name_en=f"{each.en} street (fictional)",
+            name_zh=f"{each.name_zh}街道(虚构)",
+            name_en=f"{each.name_en} street (fictional)",
             fictional=True,
             valid_from=district.valid_from,
         )
         for each in _STREETS
     ]
-    parents = {f"c{number:02}": each.code for each in _STREETS for number in each.communities}
-    moved = (replace(each, parent=parents[each.code]) if each.code in parents else each for each in below)
+    street_of = {f"c{number:02}": street.code for street in _STREETS for number in street.community_numbers}
+    moved = (replace(each, parent=street_of[each.code]) if each.code in street_of else each for each in below)
     return [district, *streets, *moved]

@@ -28,8 +28,10 @@ def report_first(actors: Actors, days: Days) -> None:
 
 
 def sign_first(actors: Actors, days: Days) -> None:
-    """Sign its order."""
-    actors.post(_OFFICER, f"{_get_path(_report(actors, days, _OWN))}/signature", {})
+    """Let the street's officer sign the order of `report_first`."""
+    # Repeating the report makes no second case, and returns the same order.
+    order = _report(actors, days, _OWN)
+    actors.post(_OFFICER, f"{_get_path(order)}/signature", {})
 
 
 def carry_on(actors: Actors, days: Days) -> None:

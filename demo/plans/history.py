@@ -158,7 +158,8 @@ class _Cases:
         return self._make_case(replace(self._matters[_WAVE], reports=(text,)), _WAVE_IN, "hotline")
 
     def draw_for_street(self) -> SampleCase:
-        """Return a matter that a street office leads."""
+        """Return a hotline case about a broadband box, which the first street office leads."""
+        # The list of matters has none about cables, so the one about exercise equipment is reworded.
         words = {"reports": ("楼前的宽带箱门坏了，一直关不上",), "result": "已联系运营商装好箱门"}
         matter = replace(self._matters["0206"], code=CABLES, department=OFFICES[0].code, calm="", **words)
         return self._make_case(matter, "c07", "hotline")

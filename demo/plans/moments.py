@@ -71,7 +71,7 @@ class Moments(NamedTuple):
 
 
 def get_last_moment(now: datetime) -> datetime:
-    """Return the latest time to which the clock of a demo that begins at `now` is set."""
+    """Return the time of the demo's last scripted steps: shortly before `now`, the real time of its start."""
     return now - _MARGIN
 
 

@@ -167,9 +167,9 @@ class DepartmentAdmin:
                 return DepartmentQueues(servers.broker.url("operator")).remove(code, drop=drop_queue)
 
     def _end_password(self, code: str) -> None:
-        period_keys.end_password(
-            self._cell, self._cell.secrets.ensure(get_secret_name(name_department_user(code)))
-        )
+        """Record a department's current broker password as revoked, so that no restore brings it back."""
+        password = self._cell.secrets.ensure(get_secret_name(name_department_user(code)))
+        period_keys.end_password(self._cell, password)
 
 
 def _load_departments(servers: Servers) -> dict[str, Department]:

@@ -105,7 +105,7 @@ def examine(cell: Cell) -> Report:
 
 
 def _check_backup(cell: Cell) -> Iterator[Finding]:
-    """Yield the reason why the latest backup has failed; the alert waits until several have."""
+    """Yield a finding if the latest backup has failed. The alert alone would show only repeated failures."""
     with suppress(FileNotFoundError):
         reason = get_failure_file(cell).read_text(encoding="utf-8")
         yield Finding(

@@ -76,7 +76,7 @@ def _check_keys(backup: Download) -> None:
     found = manifest.read(backup.folder)
     if keys.read(backup.keys_file).has_outlived(found):
         raise OperatorError(f"The latest backup is so old that the key to its names is destroyed. {_AGAIN}")
-    if vote_keys.lacks_ballots(found, backup.keys_file):
+    if vote_keys.would_void_votes(found, backup.keys_file):
         raise OperatorError(f"The key place lacks the key of a running secret vote. {_AGAIN}")
 
 

@@ -64,7 +64,7 @@ def has_expired(folder: Path) -> bool:
 
 
 def find_cell(connection: Connection) -> Path | None:
-    """Return the folder of the cell whose local backups these are, or None if they are kept elsewhere."""
+    """Return the cell's folder if the connection leads to backups inside a cell's own folder, else None."""
     place = connection.key_place
     is_local = isinstance(place, Folder) and place.path.name == BACKUP_KEYS and Cell.exists(place.path.parent)
     return Path(place.path).parent if is_local else None

@@ -137,7 +137,7 @@ def load(cell: Cell) -> Target:
 
 
 def build_local(cell: Cell) -> Target:
-    """Return the target in the cell's own folder, which follows when the folder is moved or copied."""
+    """Return the target for backups inside the cell's folder, wherever that folder is now."""
     return Target(keys=str(cell.folder / BACKUP_KEYS), repository=str(cell.folder / BACKUPS))
 
 
@@ -166,7 +166,10 @@ def is_copy(cell: Cell, target: Target) -> bool:
 
 
 def is_displaced(cell: Cell, connection: Connection) -> bool:
-    """Return whether another cell has taken over this cell's key place. Call `connection.discover` first."""
+    """Return whether this cell wrote its backups to the connection's key place, and another one does now.
+
+    It is False if that cannot be read. Call `connection.discover` first, which fetches the writer's id.
+    """
     with suppress(OperatorError):
         own = load(cell)
         is_same_place = bool(own.writer) and own.keys == str(connection.key_place)

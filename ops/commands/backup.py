@@ -55,7 +55,7 @@ def commands(context: click.Context, folder: Path, keys_file: Path | None) -> No
     interrupt_on_sigterm(hangup=True)
     context.obj, display = folder, Display()
     if keys_file is None:
-        composed.check_has_backups(folder)
+        composed.check_backups_are_mounted(folder)
     if context.invoked_subcommand is not None:
         return
     cell = require_cell(folder)

@@ -55,17 +55,20 @@ def connect_to_source(
         )
     debian.install_restic()
     with target.connect(replace(known, ssh_key=read_ssh_key(ssh_key) or known.ssh_key)) as connection:
-        if original := local.find_cell(connection):
-            connection.target = target.build_local(Cell(original))
+        if cell_folder := local.find_cell(connection):
+            # That folder may have been moved, so the repository's saved address is not used.
+            connection.target = target.build_local(Cell(cell_folder))
         connection.discover()
         if repository is not None:
-            saved = connection.target.s3
-            s3 = read_s3_access(repository, saved.options if saved else ()) or saved
+            # An S3 key in the environment replaces the saved one; the saved options stay.
+            saved_s3 = connection.target.s3
+            s3 = read_s3_access(repository, saved_s3.options if saved_s3 else ()) or saved_s3
             connection.target = replace(connection.target, repository=repository, s3=s3)
         yield connection
 
 
 def _has_backups(cell: Cell) -> bool:
+    """Return whether a cell has been told where to back up, or has backups in its own folder."""
     return backup_schedule.get_target_file(cell).exists() or (cell.folder / BACKUP_KEYS / POINTER).exists()
 
 

@@ -42,7 +42,7 @@ def sheet_option[F: Callable[..., Any]](function: F) -> F:
         "--sheet",
         "choice",
         type=click.IntRange(1),
-        callback=lambda _context, _option, number: TableChoice(sheet=number and number - 1),
+        callback=lambda _context, _option, number: TableChoice(sheet=None if number is None else number - 1),
         help="Which of the sheets with rows to read, counted from 1, if several fit.",
     )(function)
 

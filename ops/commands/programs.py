@@ -24,7 +24,7 @@ def _exec_module(name: str, arguments: Sequence[str]) -> NoReturn:
 
 
 def _exec_in_checkout(name: str, arguments: Sequence[str]) -> NoReturn:
-    """Run a developer's tool at the top of the checkout; arguments that are paths keep their meaning."""
+    """Run a developer's tool at the top of the checkout, after making the paths of tests absolute."""
     if Path.cwd() != REPOSITORY:
         arguments = [str(Path.cwd() / each) if _is_test_path(each) else each for each in arguments]
         os.chdir(REPOSITORY)

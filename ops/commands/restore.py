@@ -123,6 +123,11 @@ def _complete(cell: Cell, display: Display, keys_file: Path | None, *, is_live: 
         show_rollback_result(cell_restore.finish_external_restore(cell, display), display)
 
 
+def _are_own_keys(cell: Cell, keys_file: Path) -> bool:
+    """Return whether a file of keys has the secret with which this cell seals its backups."""
+    return read_seal(cell) == keys.read(keys_file).secrets.get(keys.SEAL)
+
+
 class _Restoration:
     """One restore into a cell, with its questions and what it reports. Its methods raise OperatorError."""
 
@@ -138,12 +143,15 @@ class _Restoration:
     ) -> None:
         """Settle whether the result is the live cell or a copy, and check that the folder can take it.
 
-        `is_displaced` means that another cell has taken over these backups, so this one is not the live cell.
+        `is_live` is None if the operator gave neither --live nor --trial. A cell in use that restores its own
+        backup then stays live. Any other becomes a copy, unless the operator says otherwise when asked.
+        `is_own` says that the backups are known to be this cell's; `is_displaced`, that another cell has
+        taken them over.
         """
         cell = self._cell
         if is_live is None and not cell.is_trial:
             is_in_use = (cell.has_data() or cell.known_mode is not None) and not is_displaced
-            is_live = is_in_use and (is_own or read_seal(cell) == keys.read(keys_file).secrets.get(keys.SEAL))
+            is_live = is_in_use and (is_own or _are_own_keys(cell, keys_file))
             if not is_live and not self._yes and sys.stdin.isatty():
                 is_live = is_confirmed(
                     "Is this the district's live cell from now on? If not, it is a copy that sends nothing.",
@@ -168,6 +176,7 @@ class _Restoration:
             cell, connection, self._display, when=when, scratch=scratch, is_trial=self._is_trial
         ) as found:
             self.run(found.folder, found.keys_file, source=source, original=original)
+        # A copy makes no backups, and those in a cell's own folder are never taken over.
         if self._is_trial or original:
             return
         if not get_target_file(cell).exists() or target.is_displaced(cell, connection):
@@ -219,11 +228,15 @@ class _Restoration:
 
     def _mark_as_trial(self, source: list[str], original: Path | None) -> None:
         """Mark the cell as a trial copy, and save the command that would restore the live cell instead."""
-        command = f"{self._format_deletion()} && ./qiaotou restore --live {shlex.join(source)}"
-        command = "./qiaotou restore --replace" if original else command
-        trial.mark(self._cell, live_command=command + format_cell_option(original or self._cell.folder))
+        if original:
+            command = f"./qiaotou restore --replace{format_cell_option(original)}"
+        else:
+            restore_live = f"./qiaotou restore --live {shlex.join(source)}"
+            command = f"{self._format_deletion()} && {restore_live}{format_cell_option(self._cell.folder)}"
+        trial.mark(self._cell, live_command=command)
 
     def _take_over(self, connection: Connection) -> None:
+        """Make this cell the one that writes these backups. If that fails, only warn."""
         try:
             with self._display.stage("Taking over the backups"):
                 set_up(self._cell, connection.target, take_over=True)
@@ -236,6 +249,7 @@ class _Restoration:
             )
 
     def _format_deletion(self) -> str:
+        """Return the command that stops and deletes the cell, with any data behind its link `elsewhere`."""
         folder = self._cell.folder
         folders = [str(each.resolve()) for each in (folder / "elsewhere", folder) if each.exists()]
         return f"./qiaotou down{format_cell_option(folder)} && rm -rf {shlex.join(folders)}"

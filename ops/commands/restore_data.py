@@ -35,34 +35,19 @@ def restore_data(
     yes: bool,
     live_media: Path | None,
 ) -> None:
-    """Restore the backup in `out`; with `replace`, ask and delete first. Raises: OperatorError."""
+    """Restore the backup in `out`. With `replace`, first delete the cell's data, after asking unless `yes`.
+
+    A backup without media takes them from `live_media`, if given. Raises: OperatorError.
+    """
     if replace:
-        # Before anything is deleted.
-        check_outside_data_folders(cell, out, keys_file)
-        found, _ = cell_restore.check_backup(cell, out, keys_file)
-        nameless.warn(found, keys_file, display)
-        if not cell.is_trial:
-            _warn_of_void_votes(found, keys_file, display, cell)
-        if not yes:
-            began = f"{found.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
-            confirm(
-                f"All data in {cell.folder} will be deleted and replaced by the backup of "
-                f"{began} (Beijing time). Everything entered since then will be lost. Continue?",
-                f"{cell.folder} 里的全部数据将被删除，换成 {began}（北京时间）的备份，"
-                "此后录入的内容都会丢失。要继续，请输入“是”或 y；直接回车是取消。",
-            )
+        backup = _check_and_confirm(cell, out, keys_file, display, yes=yes)
     with cell.locked("cell"):
         # Going back in time must not bring back a setting that was removed, such as one that deletes media.
-        own_settings = settings.load_saved(cell) if replace and _is_own_backup(cell, found) else None
+        own_settings = settings.load_saved(cell) if replace and _is_own_backup(cell, backup) else None
         if own_settings is not None:
-            access.record_now(cell)
+            access.update_record(cell)
         if replace:
-            kept = {"prometheus": own_settings is not None, "media": not media.is_in(out)}
-            delete_data(cell, keep=[name for name, is_kept in kept.items() if is_kept])
-            # Keep the records of deleted persons and revoked access, so that the backup cannot revive them.
-            left = period_keys.read_if_exists(cell)
-            cell.reset_identity()
-            period_keys.restore_from(cell, left)
+            _empty_cell(cell, keeps_metrics=own_settings is not None, keeps_media=not media.is_in(out))
         restored = cell_restore.Restore(Cell(cell.folder), display).run(out, keys_file, live_media=live_media)
         if own_settings is not None:
             settings.keep_only(cell, own_settings)
@@ -71,6 +56,34 @@ def restore_data(
     show_rollback_result(restored.rolled_back, display)
     if restored.without_file:
         display.error(f"{restored.without_file} uploads have no file: the backup does not contain them.")
+
+
+def _check_and_confirm(cell: Cell, out: Path, keys_file: Path, display: Display, *, yes: bool) -> Manifest:
+    """Check the backup, warn of what it would lose, and ask before any deletion; return its manifest."""
+    check_outside_data_folders(cell, out, keys_file)
+    backup, _ = cell_restore.check_backup(cell, out, keys_file)
+    nameless.warn(backup, keys_file, display)
+    if not cell.is_trial:
+        _warn_of_void_votes(backup, keys_file, display, cell)
+    if not yes:
+        began = f"{backup.began_at.astimezone(SHANGHAI):%Y-%m-%d %H:%M}"
+        confirm(
+            f"All data in {cell.folder} will be deleted and replaced by the backup of "
+            f"{began} (Beijing time). Everything entered since then will be lost. Continue?",
+            f"{cell.folder} 里的全部数据将被删除，换成 {began}（北京时间）的备份，"
+            "此后录入的内容都会丢失。要继续，请输入“是”或 y；直接回车是取消。",
+        )
+    return backup
+
+
+def _empty_cell(cell: Cell, *, keeps_metrics: bool, keeps_media: bool) -> None:
+    """Delete a cell's data and identity, to make room for those of a backup."""
+    kept = {"prometheus": keeps_metrics, "media": keeps_media}
+    delete_data(cell, keep=[name for name, is_kept in kept.items() if is_kept])
+    # Keep the records of deleted persons and revoked access, so that the backup cannot revive them.
+    records = period_keys.read_if_exists(cell)
+    cell.reset_identity()
+    period_keys.restore_from(cell, records)
 
 
 def _is_own_backup(cell: Cell, backup: Manifest) -> bool:
@@ -86,7 +99,7 @@ def check_outside_data_folders(cell: Cell, *paths: Path) -> None:
 
 
 def _warn_of_void_votes(found: Manifest, keys_file: Path, display: Display, cell: Cell | None = None) -> None:
-    if vote_keys.lacks_ballots(found, keys_file, cell):
+    if vote_keys.would_void_votes(found, keys_file, cell):
         display.warning(
             f"What opens this backup's secret ballots is not beside {keys_file}. A restore without it makes "
             "the secret votes void that were running.",

@@ -32,8 +32,12 @@ from services.registry.accounts import grants
 _PATIENCE_S = 60
 
 
-def record_now(cell: Cell) -> None:
-    """Bring the record of a running cell up to date before its data are deleted, if they can be read."""
+def update_record(cell: Cell) -> None:
+    """Record who has access and which cases were marked confidential, just before a restore deletes the data.
+
+    `withdraw_again` applies this record afterwards. Nothing is done if the cell is stopped or has no file of
+    period keys, which holds the record.
+    """
     if not Supervisor(cell).is_running() or period_keys.read_if_exists(cell) is None:
         return
     servers = Servers(cell)
@@ -56,23 +60,25 @@ def record_now(cell: Cell) -> None:
 def withdraw_again(
     cell: Cell, servers: Servers, display: Display, *, mode: str, backup: datetime | None
 ) -> None:
-    """Apply the access record to restored databases, and warn of the periods that it does not cover.
+    """Repeat what a restore has undone: the revoking of access, and the marking of cases as confidential.
 
-    `backup` is the time of the backup, if that is known. Raises: OperatorError.
+    Warn of the periods that the access record does not cover. `backup` is the time of the backup, if that is
+    known. Raises: OperatorError.
     """
-    file = period_keys.read_if_exists(cell)
-    known = AccessRecord() if file is None else file.access
+    key_file = period_keys.read_if_exists(cell)
+    record = AccessRecord() if key_file is None else key_file.access
     with display.stage("Withdrawing access that has ended"):
         with _open(servers, "registry") as registry:
-            accounts = grants.withdraw_ended(registry, known)
-        departments = _revoke_tokens(cell, servers, known)
-        marked = 0
-        if known.marks:
+            accounts = grants.withdraw_ended(registry, record)
+        departments = _revoke_tokens(cell, servers, record)
+        marked_cases = 0
+        if record.marks:
             module = ("services.intake.restored", str(period_keys.get_path(cell)))
             output = run_module(module, build_environment(cell, servers, "intake", mode=mode))
-            marked = int(output.splitlines()[-1])
-    _show_withdrawn(accounts, departments, marked, display)
-    for start, end in known.list_gaps(backup, datetime.now(UTC)):
+            # The module prints last how many cases it has marked.
+            marked_cases = int(output.splitlines()[-1])
+    _show_withdrawn(accounts, departments, marked_cases, display)
+    for start, end in record.list_gaps(backup, datetime.now(UTC)):
         first = None if start is None else _format(start)
         last = _format(end)
         display.warning(
@@ -83,28 +89,28 @@ def withdraw_again(
         )
 
 
-def _revoke_tokens(cell: Cell, servers: Servers, known: AccessRecord) -> list[str]:
+def _revoke_tokens(cell: Cell, servers: Servers, record: AccessRecord) -> list[str]:
     """Revoke the tokens and broker passwords that have ended; return the departments that had one.
 
     The next start gives these departments new ones.
     """
     with _open(servers, "gateway") as gateway:
         sessions = SqlSessions(gateway)
-        ended = [token for grant, token in sessions.list_grants().items() if grant in known.ended]
+        ended = [token for grant, token in sessions.list_grants().items() if grant in record.ended]
         for token in ended:
             sessions.revoke(token.token_hash)
-    codes = {code for token in ended if (code := token.scope.get("department"))}
+    departments = {code for token in ended if (code := token.scope.get("department"))}
     for code, password in select_department_passwords(cell.secrets.read_all()).items():
-        if hash_grant(password) in known.ended:
+        if hash_grant(password) in record.ended:
             cell.secrets.delete(get_secret_name(name_department_user(code)))
-            codes.add(code)
-    for code in codes:
+            departments.add(code)
+    for code in departments:
         get_settings_path(cell, code).unlink(missing_ok=True)
-    return sorted(codes.intersection(DepartmentList(cell).codes()))
+    return sorted(departments.intersection(DepartmentList(cell).codes()))
 
 
 def _show_withdrawn(
-    accounts: grants.Withdrawn, departments: list[str], marked: int, display: Display
+    accounts: grants.Withdrawn, departments: list[str], marked_cases: int, display: Display
 ) -> None:
     def warn(names: list[str], english: str, chinese: str) -> None:
         if names:
@@ -130,8 +136,10 @@ def _show_withdrawn(
         "settings files; hand them to those that still use their software.",
         "这些部门在备份时的接入凭据仍然无效：{}。系统启动时会生成新的设置文件，请交给仍需接入的部门。",
     )
-    if marked:
-        display.print(f"Cases that stay confidential: {marked}.", f"有 {marked} 个案件已重新设为保密。")
+    if marked_cases:
+        display.print(
+            f"Cases that stay confidential: {marked_cases}.", f"有 {marked_cases} 个案件已重新设为保密。"
+        )
 
 
 def _format(at: datetime) -> str:

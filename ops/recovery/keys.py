@@ -52,12 +52,16 @@ class Keys(msgspec.Struct, frozen=True, kw_only=True):
                 )
         return self
 
-    def _end_passwords(self, earlier: dict[str, str]) -> KeyFile | None:
-        """Return the period keys, marking as ended the departments' passwords that only `earlier` has."""
-        then, now = (select_department_passwords(each).values() for each in (earlier, self.secrets))
+    def _end_passwords(self, earlier_secrets: dict[str, str]) -> KeyFile | None:
+        """Return `periods`, recording as revoked the departments' passwords that were replaced or removed.
+
+        Otherwise a restore with the earlier secrets would make those passwords work again.
+        """
         if self.periods is None:
             return None
-        return msgspec.structs.replace(self.periods, access=self.periods.access.end({*then} - {*now}))
+        earlier = set(select_department_passwords(earlier_secrets).values())
+        current = set(select_department_passwords(self.secrets).values())
+        return msgspec.structs.replace(self.periods, access=self.periods.access.end(earlier - current))
 
     def check(self, manifest: Manifest) -> None:
         """Check that these keys belong to a backup. Raises: OperatorError."""

@@ -51,6 +51,6 @@ def show_notice(cell: Cell, display: Display) -> None:
         "This is a trial copy: it sends nothing and makes no backups. If the district's cell is lost, run:",
         "这是演练副本，不发消息，也不做备份。正式系统真的坏了，请运行：",
     )
-    # Up to 0.5.0, the marker held a sentence.
+    # The file that marks a copy holds the command. Up to 0.5.0 it held a sentence, which is not shown.
     saved = (cell.shared / TRIAL).read_text(encoding="utf-8").strip()
     display.command(saved if saved.startswith("./") else "./qiaotou restore --live --keys PLACE")

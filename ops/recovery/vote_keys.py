@@ -30,16 +30,16 @@ def update_copy(cell: Cell, keys_file: Path, *, needed: Collection[UUID]) -> boo
     deleted if the cell has no keys. Raises: OperatorError, OSError.
     """
     path = get_path(keys_file)
-    known = _read(keys_file)
+    in_copy = _read(keys_file)
     folder = VoteKeys(cell.vote_keys)
-    _add(cell, {each: known[each] for each in needed if each in known})
-    held = {each: key for each in folder.list_votes() if (key := folder.read(each))}
-    if held == known:
+    _add(cell, {vote: in_copy[vote] for vote in needed if vote in in_copy})
+    in_cell = {vote: key for vote in folder.list_votes() if (key := folder.read(vote))}
+    if in_cell == in_copy:
         return False
     new = path.with_name(f".{path.name}.new")
     new.unlink(missing_ok=True)
-    if held:
-        archive.write(new, msgspec.json.encode(held))
+    if in_cell:
+        archive.write(new, msgspec.json.encode(in_cell))
         new.replace(path)
     else:
         path.unlink()
@@ -52,12 +52,13 @@ def install(cell: Cell, keys_file: Path) -> None:
     _add(cell, _read(keys_file))
 
 
-def lacks_ballots(backup: Manifest, keys_file: Path, cell: Cell | None = None) -> bool:
-    """Return whether a restore with these keys, and those of `cell`, would void a secret vote.
+def would_void_votes(backup: Manifest, keys_file: Path, cell: Cell | None = None) -> bool:
+    """Return whether a restore would void a secret vote, because its ballots could not be opened.
 
-    Raises: OperatorError.
+    A vote's key may be in the copy beside `keys_file`, or in `cell`. Raises: OperatorError.
     """
     if backup.ballots_apart:
+        # Up to 0.5.0, the ballots themselves were in a file beside the keys.
         return not ballot_file.read(keys_file, backup)
     held = [] if cell is None else VoteKeys(cell.vote_keys).list_votes()
     available = {*_read(keys_file), *held}

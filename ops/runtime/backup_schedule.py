@@ -30,9 +30,12 @@ def get_target_file(cell: Cell) -> Path:
 
 
 def is_wanted(cell: Cell) -> bool:
-    """Return whether the cell backs itself up. A demo does so only once it has been told where."""
-    is_district = cell.known_mode == PRODUCTION or get_target_file(cell).exists()
-    return is_district and not cell.is_trial and Servers(cell).postgres is not None
+    """Return whether the cell backs itself up: in production, or as a demo that has been told where.
+
+    A trial copy never does, nor does a cell that does not run its own PostgreSQL.
+    """
+    needs_backups = cell.known_mode == PRODUCTION or get_target_file(cell).exists()
+    return needs_backups and not cell.is_trial and Servers(cell).postgres is not None
 
 
 def get_failure_file(cell: Cell) -> Path:

@@ -23,10 +23,11 @@ def seal(cell: Cell, servers: Servers, *, mode: str) -> None:
 
 
 def _overwrite_traces(servers: Servers) -> None:
-    """Rewrite the planner's samples and the write-ahead log, whose old files are renamed, not cleared."""
+    """Overwrite the clear ballots that PostgreSQL may still hold in its statistics and write-ahead log."""
     with servers.databases.connect(servers.databases.name(_SERVICE)) as connection:
         for statement in ("VACUUM (FULL) pg_statistic", _NEXT_SEGMENT, "CHECKPOINT"):
             connection.execute(statement)
-        # A switch fills the rest of a file with zeros.
+        # Old log files are reused without being cleared. Moving on to the next file fills the rest of the
+        # current one with zeros, so move on once for each file.
         for _ in connection.execute("SELECT name FROM pg_ls_waldir()").fetchall():
             connection.execute(_NEXT_SEGMENT)

@@ -146,11 +146,12 @@ def format_sealing_keys(cell: Cell) -> str:
 
 
 def _derive_pending_keys(cell: Cell) -> str:
-    """Derive the keys of pending commands from the sealing keys, so that they share rotation and backup."""
-    secrets = {
-        each: cell.secrets.ensure(f"sealing key {each}")
-        for each in range(1, cell.secrets.sealing_version + 1)
-    }
+    """Return the keys that encrypt the commands waiting in the gateway, as `1:<hex>,2:<hex>`.
+
+    They are derived from the sealing keys, so that they are rotated and backed up with those.
+    """
+    versions = range(1, cell.secrets.sealing_version + 1)
+    secrets = {version: cell.secrets.ensure(f"sealing key {version}") for version in versions}
     return ",".join(
         f"{version}:{hashlib.sha256(f'pending key {secret}'.encode()).hexdigest()}"
         for version, secret in secrets.items()
@@ -158,7 +159,10 @@ def _derive_pending_keys(cell: Cell) -> str:
 
 
 def _derive_staff_key(cell: Cell) -> str:
-    """Derive the staff key from the index key, so that existing copies of a cell's keys stay complete."""
+    """Return the key that encrypts the names of staff on their way from registry to intake.
+
+    It is derived from the index key, because a secret of its own would be missing from older backups.
+    """
     return hashlib.sha256(f"staff key {cell.secrets.ensure('index key')}".encode()).hexdigest()
 
 

@@ -54,6 +54,7 @@ def check_database_settings(databases: Databases) -> None:
             found = connection.execute(_SETTINGS, (list(_SAFE_SETTINGS),))
             unsafe |= {name for name, value in found if value not in _SAFE_SETTINGS[name]}
     if unsafe:
+        # Recommend the first of each setting's safe values.
         changes = "".join(
             f"  ALTER SYSTEM SET {name} = '{_SAFE_SETTINGS[name][0]}';\n" for name in sorted(unsafe)
         )

@@ -73,10 +73,14 @@ def _replace_process(
 
 
 def build_programs(cell: Cell, servers: Servers, supervisor: Supervisor) -> list[Program]:
-    """Return the cell's programs, listening on the address of its last start."""
+    """Return the programs of a running cell with its current settings, for `Supervisor.reconfigure`.
+
+    They keep what its last start chose: the address to listen on, and whether Prometheus runs.
+    """
     processes = supervisor.processes()
-    with _inherit_settings(processes[name].pid for name in cell.processes if name in processes) as started:
-        host = started.get("QIAOTOU_HTTP_BIND", "").rpartition(":")[0]
+    pids = (processes[name].pid for name in cell.processes if name in processes)
+    with _inherit_settings(pids) as inherited:
+        host, _, _port = inherited.get("QIAOTOU_HTTP_BIND", "").rpartition(":")
         wiring = Wiring(host=host) if host else Wiring()
         programs = [*servers.programs(), *build_applications(cell, servers, mode=cell.mode, wiring=wiring)]
         if prometheus.NAME in processes:

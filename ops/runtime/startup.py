@@ -86,6 +86,7 @@ class Startup:
     def start_applications(self, servers: Servers) -> None:
         """Start everything but the servers, on migrated databases. Raises: OperatorError."""
         if servers.postgres is not None:
+            # Once work is accepted, a return to the copies from before the migration would lose it.
             database_copies.discard(servers.databases)
         write_settings(self._cell, servers)
         self.resume_applications()
@@ -130,16 +131,17 @@ class Startup:
             servers.broker.check_departments()
 
     def resume_applications(self) -> None:
-        """Start all processes at once, as supervisor knows them. Raises: OperatorError.
+        """Start everything but the servers at once, with the settings that supervisor already has.
 
         The gateway takes longest to start, and starting it alone would use only one core.
+        Raises: OperatorError.
         """
         names = self._cell.list_process_names((*SERVICES, "relay", "live", "gateway"))
         with self._display.stage("Starting services, relay and gateway"):
             self._supervisor.launch(names)
             self._wait_until_healthy(names)
         self._supervisor.launch([watchdog.NAME])
-        # After a failed upgrade, supervisor has the programs of the earlier version.
+        # After a failed upgrade, supervisor has the programs of the earlier version, which may lack this one.
         if backup_schedule.is_wanted(self._cell) and backup_schedule.NAME in self._supervisor.processes():
             self._supervisor.launch([backup_schedule.NAME])
 

@@ -129,8 +129,8 @@ class Supervisor:
     def reconfigure(self, programs: Sequence[Program]) -> set[str]:
         """Write the settings of all programs, and return the names of those that are new or changed.
 
-        The settings take effect when `replace` restarts the process. Programs that are no longer listed are
-        stopped.
+        A changed program keeps its old settings until `renew`, or `replace` with `is_changed`, applies the
+        new ones. New programs are added but not started. Those that are not listed are stopped and removed.
         """
         self._write(programs)
         [[added, changed, removed]] = self._call("reloadConfig")

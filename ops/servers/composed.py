@@ -30,8 +30,8 @@ def find_server(cell: Cell) -> ComposedPostgres | None:
     return ComposedPostgres(cell) if is_composed() else None
 
 
-def check_has_backups(folder: Path) -> None:
-    """Refuse a container without the volume of the backups, where no restore would find them.
+def check_backups_are_mounted(folder: Path) -> None:
+    """Refuse a container that lacks the backups' volume, since no restore would find a backup made in it.
 
     Raises: OperatorError.
     """

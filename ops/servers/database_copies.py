@@ -34,7 +34,7 @@ def create(databases: Databases) -> None:
     with databases.connect() as connection:
         # The server may still be running a migration of an upgrade that was killed.
         connection.execute(_DISCONNECT, (list(map(databases.name, DATABASES)),))
-        if any(_is_migrated(databases, each) for each in _find(connection, _COPIES)):
+        if any(_is_migrated_since_copy(databases, each) for each in _find(connection, _COPIES)):
             return
         # The earlier version can still open the databases, and may have accepted work since that copy.
         discard(databases)
@@ -67,11 +67,12 @@ def discard(databases: Databases) -> None:
         databases.drop(_DISCARDED[each])
 
 
-def _is_migrated(databases: Databases, service: str) -> bool:
+def _is_migrated_since_copy(databases: Databases, service: str) -> bool:
     return _read_revision(databases, databases.name(service)) != _read_revision(databases, _COPIES[service])
 
 
 def _read_revision(databases: Databases, name: str) -> tuple[object, ...] | None:
+    """Return the row that names a database's latest migration, or None if it has never been migrated."""
     with databases.connect(name) as connection, suppress(UndefinedTable):
         return connection.execute("SELECT version_num FROM alembic_version").fetchone()
     return None

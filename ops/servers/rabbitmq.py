@@ -79,13 +79,16 @@ class RabbitNode:
 
     @cached_property
     def _programs(self) -> _Programs:
-        """The installed programs, which a command that only reads never needs. Raises: OperatorError."""
+        """Where RabbitMQ is installed now, or else where it was at the cell's last start.
+
+        It is looked up on first use, because a command that only reads never needs it. Raises: OperatorError.
+        """
         if script := find_server_script():
             return _Programs(script, os.environ.get("PATH", os.defpath))
         if self._last_start.exists():
-            last, search_path = json.loads(self._last_start.read_text())
-            if Path(last).exists():
-                return _Programs(Path(last), search_path)
+            last_script, search_path = json.loads(self._last_start.read_text())
+            if Path(last_script).exists():
+                return _Programs(Path(last_script), search_path)
         raise OperatorError("RabbitMQ is not installed, or its rabbitmq-server is not on the PATH.")
 
     @cached_property

@@ -95,6 +95,7 @@ def upgrade(cell: Cell, display: Display) -> None:
 def _check_new_code(servers: Servers, display: Display, *, needs_copy: bool) -> None:
     """Run the checks that are possible before the cell is stopped. Raises: OperatorError."""
     with display.stage("Checking the new code, the broker and the disk"):
+        # Run as a program, this module imports the new code of every process; see its last lines.
         run_module((__name__,), {})
         # The answer does not matter; the call fails if the broker cannot be administered.
         servers.broker.has_connections("gateway")
@@ -103,7 +104,11 @@ def _check_new_code(servers: Servers, display: Display, *, needs_copy: bool) -> 
 
 
 def _go_back(cell: Cell, servers: Servers, commit: str | None, version: str) -> str:
-    """Restore the copied databases and restart the old code. Return a message about the outcome."""
+    """Restore the copied databases and restart the old code. Return a message about the outcome.
+
+    `commit` and `version` are those of the old code. Without a commit, the operator has to install it again.
+    """
+    # A second Ctrl-C must not interrupt the way back.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     if servers.postgres is not None:
         try:
