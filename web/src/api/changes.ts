@@ -48,6 +48,7 @@ const recordIdOf = ({ address }: OpenQuery): string | undefined => RECORD.exec(a
  * every list that could have gained a row. An unknown address is treated as such a list.
  */
 export function findOutdated(queries: readonly OpenQuery[], changes: readonly Change[]): readonly OpenQuery[] {
+  // A change that names no record may have changed anything.
   if (changes.some(each => !each.case_id && !each.decision_id)) return queries
   const ids = new Set(changes.flatMap(each => [each.case_id, each.order_id, each.decision_id]))
   const mentioning = queries.filter(({ address, data }) =>
@@ -60,6 +61,7 @@ export function findOutdated(queries: readonly OpenQuery[], changes: readonly Ch
     if (mentioning.includes(query) || hasTemporaryError) return true
     if (recordIdOf(query)) return changedRecordIds.has(recordIdOf(query))
     const path = query.address().split('?')[0]!
+    // The rest are lists. Those of decisions, such as votes, gain a row only if a decision has changed.
     return !INDEPENDENT.includes(path) && (hasDecision || !DECISIONS.test(path))
   })
 }

@@ -44,12 +44,11 @@ export function save(file: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000)
 }
 
-/** Have the browser save what an address returns. */
+/** Have the browser download an address, as a file of this `name` or else of the name that the server gives. */
 export function saveFrom(address: string, name = ''): void {
   const link = document.createElement('a')
   link.href = address
   link.download = name
-  // Inside WeChat the page has to see the click.
   document.body.appendChild(link).click()
   link.remove()
 }

@@ -38,12 +38,16 @@ export function listPath(code: string | null | undefined): PlaceView[] {
 export const isOnlyGrid = ({ tier, parent }: PlaceView): boolean =>
   tier === 'grid' && gridCounts.value.get(parent) === 1
 
-/** Return a place's label, with its names at the time `at`. It includes the parent, since village names repeat. */
+/**
+ * Return a place's label, with the names that were valid at the time `at`. Under a street it includes the parent, as in
+ * 青石镇 › 柳树湾村, since village names repeat. A building stands alone, and a community's only grid is left out.
+ */
 export function placeLabel(code: string, at?: string): string {
   if (code === UNKNOWN_PLACE) return t.unknownPlace
   if (code === districtCode.value) return t.wholeDistrict
   const path = listPath(code)
   if (!path.length) {
+    // The places may not have loaded yet.
     void readNames()
     return '…'
   }

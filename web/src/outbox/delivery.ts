@@ -79,10 +79,12 @@ export const HOUSEHOLD_KINDS: Kind[] = ['diary', 'visits', 'errand', 'canvass', 
 /** The fields (at any depth) that are kept, so that a task of the round shows as done until the round is reloaded. */
 const SETTLING_FIELDS = ['household', 'met', 'keeps', 'office', 'signed', 'details', 'kind']
 
+/** Return the part of an entry's body that stays on the phone after delivery. */
 function keptBody({ kind, body }: Entry): Entry['body'] {
-  // Keep the result, so that the target shows as done until the list is reloaded.
+  // Keep a canvass's answer, so that its home or shop shows as done until the list is reloaded.
   if (kind === 'canvass') return { ...body, note: '' }
   const keptFields = HOUSEHOLD_KINDS.includes(kind) ? SETTLING_FIELDS : ['anonymous']
+  // Given a list of fields, `stringify` drops all others, at any depth.
   return JSON.parse(JSON.stringify(body, keptFields))
 }
 

@@ -291,12 +291,15 @@ async function refresh(): Promise<void> {
   entries.value = stored.map(withShownContent).sort((a, b) => b.keptAt - a.keptAt)
 }
 
-/** Restore from memory the content that was erased on delivery, so that the receipt can show it unless it is secret. */
+/**
+ * Return a stored entry with the content that this tab still has in memory. Delivery erases the stored content, but the
+ * receipt should go on showing it, unless the report is anonymous or confidential.
+ */
 function withShownContent(entry: Entry): Entry {
   const hasReceipt = entry.state === 'arrived' && !entry.body.anonymous && !HOUSEHOLD_KINDS.includes(entry.kind)
-  const shown = hasReceipt && entries.value.find(({ key }) => key === entry.key)
-  if (!shown || shown.body.confidential) return entry
-  return { ...entry, title: shown.title, body: shown.body, attachments: shown.attachments }
+  const inMemory = hasReceipt && entries.value.find(({ key }) => key === entry.key)
+  if (!inMemory || inMemory.body.confidential) return entry
+  return { ...entry, title: inMemory.title, body: inMemory.body, attachments: inMemory.attachments }
 }
 
 /** Delete old delivered entries and orphaned files. */

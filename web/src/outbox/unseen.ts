@@ -11,7 +11,10 @@ export const unseenSince = (askedAt: number): Entry[] =>
     state === 'arrived' ? askedAt < arrivedAt && arrivedAt <= Date.now() : state === 'waiting',
   )
 
-/** Erase the codes that tick off tasks, once the round shows them as done: they reveal who needs care. */
+/**
+ * Erase what is left of delivered entries about households, since it reveals who needs care. It was kept to show their
+ * tasks as done, which the round that was requested at `roundAskedAt` does by itself. Canvasses have another list.
+ */
 export async function forgetSettledTasks(roundAskedAt: number): Promise<void> {
   const unseen = unseenSince(roundAskedAt)
   const arrived = entries.value.filter(each => each.state === 'arrived' && !unseen.includes(each))
@@ -23,7 +26,7 @@ export async function forgetSettledTasks(roundAskedAt: number): Promise<void> {
 /** When the page's main query was sent. The page provides it to the components that show that data. */
 export const ASKED_AT: InjectionKey<Ref<number>> = Symbol()
 
-/** Return the entries that may be missing from the data that the page has handed to this component. */
+/** Return the outbox entries that the page's data cannot include: those waiting, or delivered after its request. */
 export function useUnseen(): ComputedRef<Entry[]> {
   const askedAt = inject(ASKED_AT, null)
   return computed(() => unseenSince(askedAt?.value ?? Infinity))

@@ -20,8 +20,8 @@ const redactRow = (row: object): object => ({
 /** Reduce the rows of private matters to their harmless fields, and remove the names that only they used. */
 export function redactPrivateMatters<Page extends CasePage | OrderPage>(page: Page): Page {
   const items = page.items.map(row => (mayBeStored(row) ? row : redactRow(row)))
-  const kept = JSON.stringify(items)
-  const names = Object.entries(page.names ?? {}).filter(([code]) => kept.includes(`"${code}"`))
+  const itemsJson = JSON.stringify(items)
+  const names = Object.entries(page.names ?? {}).filter(([code]) => itemsJson.includes(`"${code}"`))
   return { ...page, items, names: Object.fromEntries(names) }
 }
 

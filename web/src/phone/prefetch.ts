@@ -119,12 +119,13 @@ async function fetchOrders(listed: OrderPage['items']): Promise<EvidenceFile[]> 
   return fetchPhotos(orders.map(each => url('/department/orders/{order_id}/evidence', each)))
 }
 
-/** Delete the pages of all other cases and orders, and of those that have become private. */
+/** Delete the stored pages of every case and order, except those among `matters` that are not private. */
 async function evictPagesExcept(matters: (CasePage | OrderPage)['items'][number][]): Promise<void> {
-  const ids = matters.filter(mayBeStored).flatMap(each => [each.case_id, 'order_id' in each && each.order_id])
+  const keptIds = matters.filter(mayBeStored).flatMap(each => [each.case_id, 'order_id' in each && each.order_id])
   for (const prefix of ['/cases/', '/department/orders/'])
     for (const address of await cachedAddressesUnder(prefix))
-      if (!ids.includes(address.slice(prefix.length).split('/')[0]!)) await dropCopy(address)
+      // The id is the part of the address that follows the prefix.
+      if (!keptIds.includes(address.slice(prefix.length).split('/')[0]!)) await dropCopy(address)
 }
 
 const fetchDayList = <Name extends keyof typeof DAY_LISTS>(name: Name) =>

@@ -38,7 +38,10 @@ function listLikely(found: string | undefined): FinderItem[] {
   ]
 }
 
-/** Return a picker's entries for the place of a case: the likely ones, 全区 and 地点不明, and then the tree. */
+/**
+ * Return a picker's entries for the place of a case: the likely ones, then "whole district" and "unknown", then every
+ * place, grouped under those above it. With `within`, only that place and those inside it are offered.
+ */
 export function toPlaceItems({ found, within, withBuildings }: PlaceListing = {}): FinderItem[] {
   const tree = [...streetPlaces.value, ...communities.value, ...places.value]
     .filter(each => isOffered(each) && !isOnlyGrid(each) && (withBuildings || each.tier !== 'building'))

@@ -70,12 +70,16 @@ async function askForNamedPlaces(draft: PlaceDraft): Promise<readonly PlaceView[
     const near = gridOfBareNumbers(draft, account.value?.grid ?? gridOf(findPlace(home?.code)))
     return (await api.post('/reference/places/search', { text: draft.text, address: '', near })).items
   } catch (error) {
+    // If the server refuses, the report goes without a building. Without a network it has to wait.
     if (error instanceof Problem) return []
     throw error
   }
 }
 
-/** Give a waiting report the building that its form would have filled in with a network. Throws: Unreachable. */
+/**
+ * Add the building that its text names to a report in the outbox. The form does this while online, so a report that was
+ * written offline may lack it. Throws: Unreachable.
+ */
 export async function addNamedBuilding({ key, kind, form }: Entry): Promise<void> {
   const draft = form!.said as unknown as PlaceDraft
   if (!['report', 'settle'].includes(kind) || !buildingNumbers(draft.text).length) return
@@ -83,8 +87,9 @@ export async function addNamedBuilding({ key, kind, form }: Entry): Promise<void
   const named = await askForNamedPlaces(draft)
   const changes = buildingChanges(draft, offeredPlaces(), named)
   if (!changes) return
+  // `point: undefined` clears the stored position in case the new fields have none.
   const place = { point: undefined, ...toRequestFields({ ...draft, ...changes }) }
-  // Its owner may have changed it meanwhile.
+  // Leave the report alone if the user has edited it meanwhile.
   await updateEntry(key, stored =>
     JSON.stringify(stored.form?.said) === JSON.stringify(draft) ? { body: { ...stored.body, ...place } } : {},
   )

@@ -17,7 +17,10 @@ async function findTopicGrid(topic_id: string): Promise<string | undefined> {
   return case_id ? (await api.get(url('/cases/{case_id}', { case_id }))).grid : undefined
 }
 
-/** Return the one grid that a decision concerns, or '' if the user has to say. */
+/**
+ * Return the grid of the user's community that a decision concerns: the only one that it names, or else that of the
+ * case behind its topic. Return '' if the user has to choose.
+ */
 export async function findConcernedGrid({ grids = [], topic_id }: Concerns): Promise<string> {
   const isOwn = (grid?: string | null): grid is string => communityGrids.value.some(({ code }) => code === grid)
   const [first] = grids
@@ -26,7 +29,10 @@ export async function findConcernedGrid({ grids = [], topic_id }: Concerns): Pro
   return isOwn(ofTopic) ? ofTopic : ''
 }
 
-/** Return a function that suggests a task's category from its text and the name of its owner. */
+/**
+ * Return a function that suggests a task's category from its text. If the task's `owner` names a department, only that
+ * department's categories are considered, and the first of them is the fallback.
+ */
 export function useCategorySuggestion(): (text: string, owner: string) => string {
   const departments = useQuery(() => '/reference/departments').data
   return (text, owner) => {

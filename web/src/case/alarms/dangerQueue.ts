@@ -15,6 +15,7 @@ export function useDangerQueue(response: Ref<{ items: OpenDanger[] } | null>, sc
   const answeredVersions = shallowReactive(new Map<string, number>())
   const isUnanswered = ({ case_id: id, version }: OpenDanger): boolean =>
     version > Math.max(answeredVersions.get(id) ?? 0, dismissedVersions.get(id) ?? 0)
+  /** On a case's page, `scope.only` limits the alarm to that case. */
   const isInScope = (danger: OpenDanger): boolean => scope.only == null || scope.only === danger.case_id
   const unanswered = computed(() => (response.value?.items ?? []).filter(each => isUnanswered(each) && isInScope(each)))
   /** Dangers that guests reported beyond the daily limit. They have a list of their own. */
@@ -29,7 +30,10 @@ export function useDangerQueue(response: Ref<{ items: OpenDanger[] } | null>, sc
     () => scope.selectedIds?.join(),
     () => (pinnedId.value = ''),
   )
-  /** The danger on display. A new arrival replaces the one being read only if it is more certain. */
+  /**
+   * The danger on display: the pinned one, or else one of the most certain. Among those, a selected one comes first,
+   * then the one already shown, so that a new arrival replaces the one being read only if it is more certain.
+   */
   const current = computed<OpenDanger | undefined>(
     shown =>
       openDangers.value.find(each => each.case_id === pinnedId.value) ??
@@ -50,7 +54,10 @@ export function useDangerQueue(response: Ref<{ items: OpenDanger[] } | null>, sc
     const nextIndex = (openDangers.value.indexOf(current.value!) + 1) % openDangers.value.length
     pinnedId.value = openDangers.value[nextIndex]!.case_id
   }
-  /** The number of the response that first listed each danger. An old report can become a danger through an addition. */
+  /**
+   * For each danger, the number of the response that first listed it. The report's time cannot tell which danger is
+   * newest, because an old report becomes a danger when somebody adds alarming words to it.
+   */
   const arrivals = shallowRef(new Map<string, number>())
   let responseCount = 0
   watch(response, answer => {

@@ -69,6 +69,7 @@ const pendingOf = (caseId: string): Decision[] => [...pendingDecisions.values()]
 export const isDismissal = ({ step }: NewDecision): boolean => step === 'danger/dismissal'
 const storageKey = ({ key }: Decision): string => `decision ${callerId()} ${key}`
 
+/** Queue a decision and save it on the device. Closing the tab asks for confirmation until it is saved. */
 function store(decision: Decision): void {
   pendingDecisions.set(decision.key, decision)
   writesInProgress++
@@ -116,6 +117,7 @@ function dequeue(decision: Decision): void {
   void saveLocal(storageKey(decision), undefined)
 }
 
+/** Drop a decision that was undone or refused. If it dismissed a danger, that danger's alarm comes back. */
 function cancel(decision: Decision): void {
   if (isDismissal(decision)) dismissedVersions.delete(decision.caseId)
   dequeue(decision)

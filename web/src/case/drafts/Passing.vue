@@ -52,6 +52,7 @@ const formComponent = ref<{ submit(): Promise<void> }>()
 const submit = () => void formComponent.value?.submit()
 
 async function passDown() {
+  // A vacant community has no account and will not see the order, so the confirmation repeats that warning.
   const message = terms?.value?.vacant.includes(values.community) ? hint.value : t.passed(chosenName.value)
   await form.post(path, { community: values.community, text: values.text.trim() })
   isOpened.value = false

@@ -52,7 +52,9 @@ function firstMorning(day = localDay()): string {
 /** Propose when the polls open: on the roll's date (election day), or later if online voting needs more time. */
 function proposePolls(): string {
   const usual = firstMorning(props.vote.roll?.as_of)
+  /** Return the morning that many days after the first one on which any voting may begin. */
   const daysLater = (days: number): string => firstMorning(addDays(firstMorning().slice(0, 10), days))
+  // Online voting ends some days before polling day. If that leaves it no time, move the polls to give it all its days.
   const isTooSoon = values.isOnline && usual < daysLater(DAYS_AHEAD.onlineUntil)
   return isTooSoon ? daysLater(DAYS_AHEAD.onlineFrom) : usual
 }

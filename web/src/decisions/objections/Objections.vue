@@ -33,6 +33,7 @@ const objections = computed<(AnsweredObjection & Partial<ObjectionView>)[]>(() =
     ...each,
   }))
 })
+/** Return whether answers are accepted now, and the user belongs to the body that answers this kind of objection. */
 function mayAnswer({ about }: AnsweredObjection): boolean {
   const userIs = { committee: hasRole('committee'), electionCommittee: props.presides, district: hasRole('dispatcher') }
   return allows(props.workflow?.actions, 'answer_objection') && userIs[answererOf(props.vote, about)]

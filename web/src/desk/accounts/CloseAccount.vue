@@ -17,9 +17,13 @@ const emit = defineEmits<{ done: [] }>()
 const form = useForm({ draft: false, initial: { successor: '', appoint: false } })
 const { values } = form
 
-/** Return the leaver's appointments that a colleague lacks, as `take_over` in registry does. */
+/**
+ * Return the appointments that a colleague would need to take over this account's work, as `take_over` in registry
+ * does. Appointments that have ended are left out, and so are the roles that nobody inherits: operator and resident.
+ */
 function listMissingAppointments(colleague: StaffAccount): AppointmentGiven[] {
   const today = localDay()
+  /** Whether `own` has all the roles at the same place, begins early enough, and lasts at least as long. */
   const covers = (own: AppointmentGiven, needed: AppointmentGiven) =>
     needed.roles.every(role => own.roles.includes(role)) &&
     (['community', 'grid', 'department'] as const).every(place => (own[place] ?? '') === (needed[place] ?? '')) &&

@@ -32,15 +32,18 @@ const needsCode = ref(false)
 /** The provider's name for a person whose identity is linked to no account. */
 const unlinked = ref('')
 
-/** Return the proof that an account is the user's. It is empty until they have seen which identity will be linked. */
-function proveOwnership() {
+/**
+ * Return what proves that the account to be linked is the user's: an invitation, or its login and password. The first
+ * attempt sends none, so that nothing is linked before the page has shown the provider's name for the user.
+ */
+function buildOwnershipProof() {
   if (!unlinked.value) return {}
   return invitation ? { invitation } : { login: values.login.trim(), password: values.password }
 }
 
 async function completeSignIn() {
   try {
-    const body = { ...authorization, ...proveOwnership(), code: values.code || null, ...staffDevice() }
+    const body = { ...authorization, ...buildOwnershipProof(), code: values.code || null, ...staffDevice() }
     const { account } = await api.post('/sessions/provider/accept', body)
     sessionStorage.removeItem('leftForProvider')
     await startSession(account)

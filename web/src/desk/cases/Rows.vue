@@ -40,7 +40,10 @@ const sortArrow = (column: Column): string => {
   const direction = sortDirection(column)
   return direction ? ARROWS[direction] : ''
 }
-/** Department staff open their work order instead of the case. A street office also lists the cases of others. */
+/**
+ * Return a row's link: the work order if the user's department handles it, otherwise the case. A department lists only
+ * its own cases, but a street office also lists those that others lead.
+ */
 function rowUrl({ case_id: id, order_id: order, lead }: TableRow): string {
   const isOwn = account.value?.street ? lead === account.value.department : hasRole('department')
   return isOwn && order ? `/orders/${order}` : `/cases/${id}`

@@ -37,7 +37,7 @@ const destinations = (verb: 'move' | 'end', options: Option[], excluded: string 
   options
     .filter(({ value }) => value !== excluded)
     .map(({ value, label }) => ({ value: `${verb} ${value}`, label: (verb === 'end' ? t.endsFor : t.goesTo)(label) }))
-/** Return the other streets that a community may join, and the district unless that governs it already. */
+/** Return where a community can move: directly under the district, or to a street. Its present parent is left out. */
 function listParents({ parent }: PlaceView): Option[] {
   const district = props.places.find(each => each.tier === 'district' && each.code !== parent)
   const directly = district ? [{ value: `move ${district.code}`, label: t.directly }] : []

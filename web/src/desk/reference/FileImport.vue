@@ -121,7 +121,9 @@ async function check() {
 
 /** Check another file, sheet or column. Its codes may differ, so the choices of categories and units are reset. */
 function chooseSource(chosen: ImportSource) {
+  // The last outcome still applies if only a column has changed.
   if (chosen.file !== source.value?.file || chosen.sheet !== sheet.value?.match?.sheet) sheet.value = undefined
+  // With `only`, it is `check` that guesses what a file holds, and that guess may not fit another file.
   if (props.only && chosen.file !== source.value?.file) options.holds = ''
   source.value = chosen
   choices.value = noChoices()

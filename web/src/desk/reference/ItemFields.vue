@@ -21,6 +21,7 @@ const successors = computed(() =>
 )
 const streets = computed(() => places.value.filter(each => each.tier === 'street'))
 
+/** After a change of tier, put the place under the district; a grid's community has to be chosen. */
 function resetParent() {
   fields.value.parent = fields.value.tier === 'grid' ? '' : (district.value?.code ?? '')
 }

@@ -11,9 +11,11 @@ const MIN_Z_SCORE = 2
 export const isWidespread = (row: GroupVolume): boolean =>
   Math.max(row.households - row.reported, row.households_before - row.reported_before) >= MIN_COUNT_DIFFERENCE
 
+/** Return a count's change in standard deviations, or 0 if it has changed by too few to matter. */
 const countZScore = (now: number, before: number): number =>
   Math.abs(now - before) < MIN_COUNT_DIFFERENCE ? 0 : (now - before) / Math.sqrt(now + before)
 
+/** Return how far a group's change exceeds chance: that of its cases, or of its households if that is clearer. */
 function zScore(row: GroupVolume): number {
   const ofCases = countZScore(row.reported, row.reported_before)
   const ofHouseholds = isWidespread(row) ? countZScore(row.households, row.households_before) : 0

@@ -26,17 +26,19 @@ const rowErrors = computed(() => report.value?.faults?.filter(({ cause }) => cau
 const invalidPhoneRows = computed(() =>
   report.value?.faults?.filter(({ cause }) => cause === 'phone').map(({ row }) => row),
 )
-const TIMES = ['due', 'reported', 'closed']
+const DATE_FIELDS = ['due', 'reported', 'closed']
 /** The warnings of rows with a danger are shown beside that danger instead. */
 const rowWarnings = computed(() => {
   const { warnings = [], dangers = [], waiting_dangers: waiting = [] } = report.value!
   const dangerRows = new Set([...dangers, ...waiting].map(({ row }) => row))
-  return warnings.filter(({ row, cause }) => !dangerRows.has(row) && [...TIMES, 'no_heading', 'struck'].includes(cause))
+  return warnings.filter(
+    ({ row, cause }) => !dangerRows.has(row) && [...DATE_FIELDS, 'no_heading', 'struck'].includes(cause),
+  )
 })
 const errorText = ({ row, cause, value = '' }: SheetFault): string => `${t.row(row)} ${t.causes[cause]!(value)}`
 function warningText({ row, cause, value = '' }: SheetFault): string {
-  const isDay = props.kind === 'history' && TIMES.includes(cause)
-  return `${t.row(row)} ${isDay ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)}`
+  const isUnclearDate = props.kind === 'history' && DATE_FIELDS.includes(cause)
+  return `${t.row(row)} ${isUnclearDate ? t.unclearDay(t.fields[cause]!, value) : t.warnings[cause]!(value)}`
 }
 const changedCount = computed(() => {
   const { known = 0, rescheduled = 0, updated = 0, waiting_dangers: dangers = [] } = report.value!

@@ -14,7 +14,10 @@ interface Department {
 /** The guidance centre's code. If it is a category's department, the dispatcher chooses the lead. */
 const CENTRE = 'DDC'
 
-/** Return who would lead a report of a category, or nothing if the dispatcher has to say. */
+/**
+ * Return the department that would lead a report of a category: the one suggested for the report, or the category's.
+ * If that is none or the centre, return the one `learned` from dispatchers' earlier choices, if any.
+ */
 export function findUsualLead(
   category: Pick<CategoryView, 'code' | 'department'>,
   report: Pick<TriageItem, 'suggestions'> | undefined,

@@ -6,6 +6,7 @@ import { gridOf, resolveGrid, type Place } from '../../place/place'
 export function useMatterGrid(values: { text: string; place: Place }, callersGrid: Readonly<Ref<string | null>>) {
   const mentionedPlaces = shallowRef<readonly PlaceView[]>([])
   const mentionedGrids = computed(() => [...new Set(mentionedPlaces.value.map(gridOf))])
+  /** The grid of the selected place, or that place itself if it is wider than a grid. */
   const chosenArea = computed(() => resolveGrid(values.place) ?? values.place.grid)
   /** The caller's home grid, used unless a place is selected or the text mentions another grid. */
   const fallbackGrid = computed(() => {

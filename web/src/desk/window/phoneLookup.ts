@@ -20,6 +20,7 @@ export function usePhoneLookup(form: { error: string }) {
     if (!phone.trim()) return
     try {
       const owner = await findPhoneOwner(phone)
+      // The clerk may have typed another number meanwhile.
       if (phone !== caller.value.phone) return
       phoneOwner.value = owner
       lookedUpPhone.value = phone
@@ -34,6 +35,7 @@ export function usePhoneLookup(form: { error: string }) {
     const { phone } = caller.value
     const isCompleteMobile = /^1\d{10}$/.test(phone.replace(/[\s-]/g, ''))
     const needsLookup = type === 'input' ? isCompleteMobile : phone !== lookedUpPhone.value
+    // An emptied field goes on too, which clears the last result.
     if (phone && !needsLookup) return
     caller.value.isOther = false
     pendingLookup = lookUpPhone()

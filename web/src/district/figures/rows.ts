@@ -28,7 +28,10 @@ export const splitByLevel = <Row extends { group: string }>(rows: Row[], scope: 
 export const nameOfPlace = (code: string | null): string =>
   code && isAboveLevel(code, 'community') ? placeLabel(code) : nameOfCode(code)
 
-/** Return the name of a row; `nameAtLevel` names one that is not above the table's level. */
+/**
+ * Return the name of a table's row. Ordinary rows are named by `nameAtLevel`. A wider place, such as a community in a
+ * table of grids, has only the cases without a narrower place, and its name says so.
+ */
 export function nameRow(group: string, scope: string, nameAtLevel: (code: string) => string = nameOfPlace): string {
   if (!isAboveLevel(group, scope)) return nameAtLevel(group)
   const name = nameOfPlace(group)

@@ -118,6 +118,7 @@ const showsMandates = computed(
     (!isOpen.value || !unusedEntitlement.value || ownMandates.value.length > 0),
 )
 
+/** Show the next of the ballots that the user has yet to cast; after the last comes the first. */
 function showOtherBallot() {
   const unused = unusedEntitlements.value
   chosenId.value = unused[(unused.indexOf(unusedEntitlement.value!) + 1) % unused.length]!.entitlement_id

@@ -22,6 +22,7 @@ function describeTriage(view: CaseView): PathStep {
   const who = actor(view.waits_for ?? 'dispatcher')
   // Help in a danger comes at once, whatever the limit for the paperwork is.
   if (view.danger && !view.danger_denied) return { when: t.atOnce, text: t.sendsHelp(who) }
+  // Some procedures word this step in their own way. Otherwise a confidential report is rewritten, and others sorted.
   const usual = view.confidential ? t.rewrites : t.sorts
   return { ...deadlineOf(view), text: (t.firstSteps[procedureOf(view)] ?? usual)(who) }
 }

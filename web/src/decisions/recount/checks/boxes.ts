@@ -28,9 +28,10 @@ export function checkBoxes(bundle: Bundle): Failure {
   return parts.length > 1 && smallest < FEWEST_PAPERS ? ['smallSubtotal', smallest] : undefined
 }
 
-/** Online ballots are all counted if they reach the minimum, and otherwise all destroyed. */
+/** Return whether the online ballots were all counted, or all destroyed for being too few. */
 function obeysOnlineMinimum({ online }: Bundle, counted: number): boolean {
   if (online === undefined) return true
+  // The spread keeps a malformed bundle with `online: null` from throwing.
   const { minimum, destroyed } = { ...online }
   if (minimum !== FEWEST_PAPERS || typeof destroyed !== 'number') return false
   if (counted) return counted >= minimum && destroyed === 0

@@ -15,7 +15,7 @@ const MAX_ROWS = 5
 const ROW_WIDTH = 12
 const VALUE_WIDTH = 3
 
-/** Return a text's width in Chinese characters. */
+/** Return a text's width in Chinese characters. An ASCII character, up to `~`, is about half as wide. */
 const measure = (text: string): number => [...text].reduce((sum, each) => sum + (each > '~' ? 1 : 0.55), 0)
 
 /** Return the font size at which a row's name fits, and whether its note fits too. */

@@ -10,21 +10,24 @@ import { periodContaining, type DateRange } from '../../report/period'
 const REFRESH_MS = 5 * 60_000
 const RETRY_MS = 30_000
 
-/** Load the bulletin of the last frozen month. Null unless units are scored, both today and in that month. */
+/**
+ * Load the bulletin of the latest month whose figures are final (frozen), for its scores. Return null if there is none,
+ * or if the district has set no `weights` to score its units by, either today or in that month.
+ */
 async function loadScoredMonth(): Promise<Bulletin | null> {
-  const { weights, frozen_months: months } = await api.get('/figures/assessment')
-  if (!weights || !months[0]) return null
-  const month = await api.get(url('/figures/bulletin', daysOf(periodContaining('month', months[0]))))
-  return month.weights ? month : null
+  const { weights, frozen_months: latestFirst } = await api.get('/figures/assessment')
+  if (!weights || !latestFirst[0]) return null
+  const bulletin = await api.get(url('/figures/bulletin', daysOf(periodContaining('month', latestFirst[0]))))
+  return bulletin.weights ? bulletin : null
 }
 
-/** Keep the bulletin of a period, and that of the scored month, up to date. */
+/** Load a period's bulletin and the latest one with scores. Reload each when it is old, or soon after it has failed. */
 export function readBulletins(days: () => DateRange) {
   const current = readBulletin(days)
   const scored = useCustomQuery(() => 'scored month', { ask: loadScoredMonth, skipRefreshAll: true })
   const timer = setInterval(() => {
-    for (const { at, error, refresh } of [current, scored])
-      if (error.value || (at.value && Date.now() - at.value > REFRESH_MS)) void refresh()
+    for (const { at: loadedAt, error, refresh } of [current, scored])
+      if (error.value || (loadedAt.value && Date.now() - loadedAt.value > REFRESH_MS)) void refresh()
   }, RETRY_MS)
   onScopeDispose(() => clearInterval(timer))
   return { bulletin: current.data, scored: scored.data, hasFailed: computed(() => !!current.error.value) }

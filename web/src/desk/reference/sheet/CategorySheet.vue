@@ -79,7 +79,10 @@ const listCandidates = (builtIn: NamedCategory | null | undefined) => [
 const findSuccessor = (standard: string): string =>
   leaves.value.find(({ traits }) => traits?.procedure === 'application' && traits.resembles === standard)?.code ?? ''
 
-/** Make a category the successor of a built-in application, in place of the previously chosen one. */
+/**
+ * Let the category `code` take the place of the built-in application `standard`, which its field `resembles` records.
+ * The category chosen before loses that field. An empty `code` keeps the built-in application.
+ */
 function chooseSuccessor(standard: string, code: string) {
   const items = { ...props.choices.items }
   for (const [key, { resembles, ...rest }] of Object.entries(items)) if (resembles === standard) items[key] = rest

@@ -15,7 +15,7 @@ export const DAY_LISTS = {
   volunteers: '/volunteers',
 } as const
 
-/** Return the part of a list that a phone keeps. */
+/** Return a list of the day without the private details that a phone must not store. Two lists are stored whole. */
 export function redactDayList(name: keyof typeof DAY_LISTS, answer: unknown): unknown {
   if (name === 'watches' || name === 'volunteers') return answer
   if (name === 'canvasses') return redactCanvasses(answer as RunningCanvasses)
