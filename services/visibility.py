@@ -52,8 +52,8 @@ class Visibility(msgspec.Struct, frozen=True, kw_only=True):
     `oversees`. Each case's restriction narrows all this by the caller's `roles`.
 
     Somebody else may be using a resident's session. Such a session opens a secret case only if it is in
-    `secrets`, or was reported after `secrets_after`. A case is secret if a clerk may not read it. If the
-    resident `shares_number`, it is secret if the family may not.
+    `secrets` and was reported after `secrets_after`; None sets no limit. A case is secret if a clerk may not
+    read it. If the resident `shares_number`, it is secret if the family may not.
     """
 
     district: bool = False
