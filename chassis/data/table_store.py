@@ -189,10 +189,10 @@ class TableStore[K, V](_TableMapping[V], Store[K, V]):
     def _bind_keys(cls, keys: Iterable[K]) -> dict[str, object]:
         """Return the parameters of the SQL clause `by_key`: for each key column, the list of its values."""
         # Keys may come from a caller, and PostgreSQL rejects null characters even in comparisons.
-        valid_keys = [key for key in keys if not isinstance(key, str) or "\0" not in key]
-        has_one_column = len(cls._sql.key) == 1
-        columns = [valid_keys] if has_one_column else map(list, zip(*valid_keys, strict=True))
-        return dict(zip(cls._sql.key, columns, strict=True))
+        valid_keys: list[Any] = [key for key in keys if not isinstance(key, str) or "\0" not in key]
+        if len(cls._sql.key) == 1:
+            return {cls._sql.key[0]: valid_keys}
+        return {column: [key[index] for key in valid_keys] for index, column in enumerate(cls._sql.key)}
 
     @classmethod
     def index_by_key(cls, rows: Iterable[Sequence[Any]]) -> dict[K, V]:

@@ -192,6 +192,12 @@ def test_a_key_of_several_columns_finds_its_own_row(town: Database) -> None:
         assert [uow.store(Streets).get(key) for key in (*keys, ("b", "y"))] == [*map(Street, range(3)), None]
 
 
+@pytest.mark.parametrize("store", [Mayors, Streets])
+def test_no_keys_find_nothing(town: Database, store) -> None:
+    with town.writing(NOBODY) as uow:
+        assert store.find(uow.connection, []) == {}
+
+
 def test_nothing_stands_under_a_key_that_postgresql_cannot_hold(town: Database) -> None:
     with town.writing(NOBODY) as uow:
         uow.store(Mayors).put("桥头", Line("hello"))
