@@ -119,7 +119,7 @@ class MemoryAlarm:
         """Set the broker's memory limit below its current usage."""
         _get_rabbit_node(target).ctl("set_vm_memory_high_watermark", "absolute", "1MiB")
         port = target.cell.ports["rabbitmq-metrics"]
-        target.wait(lambda: not check_alarms(port)[0], "the memory alarm is raised", within_s=_ALARM_S)
+        target.wait(lambda: "memory alarm" in check_alarms(port)[1], "the alarm is raised", within_s=_ALARM_S)
 
     def heal(self, target: Target) -> Measurements:
         """Restore the memory limit."""
