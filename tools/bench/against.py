@@ -152,7 +152,7 @@ def list_sides(revision: str | None) -> dict[str, Side]:
 
 
 def _measure_idle_latencies(runners: dict[str, Runner]) -> tuple[Waits, Waits]:
-    """Return the latencies `reported` and `answered` of a `ComparisonReport`, from four turns a side."""
+    """Return the times until a report is answered and until its result is seen. The cells take turns."""
     found: dict[str, list[alone.Waits]] = {name: [] for name in runners}
     for order in (*ORDER, *ORDER):
         for name in order:

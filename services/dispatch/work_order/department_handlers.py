@@ -173,9 +173,9 @@ def _draft_if_approval_needed(
 
 def _require_answering_party(order: WorkOrder | None, principal: Principal) -> tuple[WorkOrder, str]:
     """Return the order and the party for which the caller answers. Raises: Forbidden, UnknownOrder."""
-    department = order and find_answering_party(principal, order)
-    # If the caller answers for no party, `require_party` raises the fitting refusal.
-    return (order, department) if order and department else require_party(order, principal)
+    if order is not None and (party := find_answering_party(principal, order)):
+        return order, party
+    return require_party(order, principal)
 
 
 def check_lead_may_complete(order: WorkOrder, uow: UnitOfWork, *, concluded: bool = False) -> None:

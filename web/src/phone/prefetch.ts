@@ -119,7 +119,7 @@ async function fetchOrders(listed: OrderPage['items']): Promise<EvidenceFile[]> 
   return fetchPhotos(orders.map(each => url('/department/orders/{order_id}/evidence', each)))
 }
 
-/** Delete the stored pages of every case and order, except those among `matters` that are not private. */
+/** Delete the stored pages of cases and orders. Those of `matters` are kept, unless they are private. */
 async function evictPagesExcept(matters: (CasePage | OrderPage)['items'][number][]): Promise<void> {
   const keptIds = matters.filter(mayBeStored).flatMap(each => [each.case_id, 'order_id' in each && each.order_id])
   for (const prefix of ['/cases/', '/department/orders/'])

@@ -103,19 +103,21 @@ def _describe_return(row: RowContent, found: ReturnRow, case: TicketCase | None)
 def _build_wording(row: RowContent, case: TicketCase, *, is_returned: bool) -> RewordedTicket | None:
     """Return a row's text and address without the notice of a return, to compare them with its case.
 
-    `is_returned` says that the row is a new return. New words are added to a case only if it has not ended,
-    or is being returned.
+    A row that is `sent_back` has such a notice, and `is_returned` if the case has not had this return yet.
+    New words are added to a case only if it is open or is being returned. Returns None if the row reports a
+    danger that cannot be added, and so gets a case of its own.
     """
-    is_added = case.state not in _ENDED or is_returned
+    is_open = case.state not in _ENDED
+    is_added = is_open or is_returned
+    # `plain_text` is set only if dangers from the row's other cells were appended to its text.
     has_danger_in_other_cells = row.plain_text is not None
     if has_danger_in_other_cells and not is_added:
-        # The row reports a new danger, which gets a case of its own.
         return None
     text = row.text if row.plain_text is None else row.plain_text
     if row.sent_back:
-        # If an open case knows this return, its reason stays in the text: new remarks may be appended to it.
-        keeps_reason = is_added and not is_returned
-        text = _remove_return(text, "" if keeps_reason else row.sent_back.reason)
+        # When a return is repeated for an open case, its reason stays: new remarks may follow it.
+        reason_to_remove = "" if is_open and not is_returned else row.sent_back.reason
+        text = _remove_return(text, reason_to_remove)
     return RewordedTicket(
         row=row.row,
         case_id=case.case_id,

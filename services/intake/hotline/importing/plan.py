@@ -94,10 +94,11 @@ def _find_superseded(rows: Sequence[RowOutline]) -> dict[int, int]:
     last_returns = {_get_key(each): each for each in rows if each.is_return and each.match.case_id}
     superseded = {}
     for each in rows:
-        kept = last_returns.get(_get_key(each), each)
-        # A row with another matter under the same number is a fault, and is not superseded.
-        is_same_matter = each.match.other_text is None and kept.match.other_text is None
-        if kept is not each and is_same_matter:
+        kept = last_returns.get(_get_key(each))
+        if kept is None or kept is each:
+            continue
+        # A row with `other_text` is another matter under the same number, and is reported as a fault.
+        if each.match.other_text is None and kept.match.other_text is None:
             superseded[each.row] = kept.row
     return superseded
 
