@@ -20,11 +20,12 @@ def test_the_longest_report_is_kept_whole_and_found_by_its_last_words(district: 
     ]
 
 
-def test_a_report_for_somebody_else_needs_a_place_and_gives_the_department_her_number(
+def test_a_report_for_somebody_else_is_not_placed_at_home_and_gives_the_department_her_number(
     district: District,
 ) -> None:
     report = {"text": "母亲家门口路灯不亮\n（替别人反映，现场联系电话：139 0000 0001）", "elsewhere": True}
-    assert district.person(RESIDENT).post("/cases", a_report(grid=None, **report)).status_code == 422
+    case_id = district.person(RESIDENT).post("/cases", a_report(grid=None, **report)).json()["case_id"]
+    assert district.person("dispatcher").get(f"/cases/{case_id}").json()["grid"] == "unknown"
     trail = Trail(district)
     order_id = trail.signed(trail.report(**report))
     contact = district.person("officer-cgj").post(f"/department/orders/{order_id}/contact").json()

@@ -213,7 +213,8 @@ def check_the_articles_figures(merger: Merger) -> None:
     assert [staff[code] for code in (*NEW, *OLD, OFFICE)] == [20] * 5 + [0] * 8
     chart = {each["code"]: each for each in merger.get("resident", "/organisation")["items"]}
     names = [merger.get(each, "/me")["account"]["display_name"] for each in LEADERS]
-    assert ([chart[code]["secretary"] for code in NEW], len(chart)) == (names, 38)
+    assert [chart[code]["secretary"] for code in NEW] == names
+    assert sum(not each["street_office"] for each in chart.values()) == 38
     assert [(chart[code]["grids"], chart[code]["centre_hundredths_m2"] >= 100_00) for code in NEW] == [
         (10, True)
     ] * 5
