@@ -3,7 +3,6 @@
 import json
 import re
 import secrets
-import subprocess
 from collections.abc import Iterator
 from contextlib import closing
 from datetime import UTC, datetime, timedelta
@@ -19,7 +18,7 @@ from contracts.department import CompleteOrder, SignOrder
 from demo.departments import Departments
 from demo.http_client import Client, RefusedError
 from gateway.backup_records import OFFSITE
-from ops.cell import PROCESSES, REPOSITORY
+from ops.cell import PROCESSES
 from ops.ports import LOOPBACK
 from services.registry.demo import PASSWORD
 from tests.support.compose import Compose, has_docker
@@ -31,6 +30,7 @@ from tools.bench.participants import DEPARTMENT, GRIDS, sign_in_participants
 
 API, RECORD = "/api/v1", "/cell/log/last-backup"
 WITHIN_S = 120
+PREVIOUS_RELEASE = "2aa103c"
 # With --rm, podman 4.3 reports every exit code as 0.
 IN_PREPARE = ("run", "--no-deps", "prepare")
 IN_BACKUP = ("exec", "-T", "backup")
@@ -185,8 +185,8 @@ def test_a_district_with_more_processes_comes_back_on_a_new_machine(compose: Com
     _check_audit_finds_a_shortened_chain(compose)
 
 
-def test_the_volumes_settings_and_backups_of_the_last_release_open(compose: Compose) -> None:
-    compose.check_out(_find_last_release())
+def test_the_volumes_settings_and_backups_of_the_previous_release_open(compose: Compose) -> None:
+    compose.check_out(PREVIOUS_RELEASE)
     compose.set(QIAOTOU_IMAGE="qiaotou:test-released", COMPOSE_PROFILES="backup")
     compose.back_up_to_folders()
     compose.build()
@@ -241,12 +241,6 @@ def test_two_settings_lead_every_download_to_a_mirror(compose: Compose) -> None:
         "/pypi/web/simple/flask/",
     }
     assert set(re.findall(r"https?://[\w.:]+", asked)) == {MIRROR.rstrip("/")}
-
-
-def _find_last_release() -> str:
-    """Return the commit that added the newest folder of tests/released."""
-    command = ["git", "log", "-1", "--diff-filter=A", "--format=%H", "--", "tests/released/*/cell.tar.xz"]
-    return subprocess.check_output(command, cwd=REPOSITORY, text=True).strip()
 
 
 def _check_logs_are_kept(compose: Compose) -> None:
