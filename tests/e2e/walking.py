@@ -135,11 +135,9 @@ class Trail:
         found: set[Row] = set()
         for case_id in self._cases:
             source = "-"
-            for entry in self.timeline(case_id):
-                if not entry["late"]:
-                    found.add(Row(source, entry["kind"], entry["step"], entry["state"]))
-                    source = entry["state"]
-            assert self.case(case_id)["state"] == source
+            for entry in self._steps_to_present_state(case_id):
+                found.add(Row(source, entry["kind"], entry["step"], entry["state"]))
+                source = entry["state"]
         return found
 
     # Orders.
@@ -247,6 +245,14 @@ class Trail:
         self.answered(case_id, cause)
         worker = f"worker-{self.case(case_id)['grid']}"
         self.take(worker, case_id, "checks", {"evidence": [self.person(worker).photo()]})
+
+    def _steps_to_present_state(self, case_id: str) -> list[dict[str, Any]]:
+        """Wait until the timeline ends in the case's state, which a fact may change between two reads."""
+        steps = eventually(
+            lambda: [entry for entry in self.timeline(case_id) if not entry["late"]],
+            lambda steps: steps[-1]["state"] == self.case(case_id)["state"],
+        )
+        return list(steps)
 
     def _newest(self, case_id: str) -> dict[str, Any]:
         found = self.person(DISPATCHER).get(f"/cases/{case_id}/orders").json()["items"]
