@@ -42,7 +42,7 @@ def drafted():
 @pytest.fixture(scope="module")
 def merger(drafted):
     """The district after its reform, which the first test has carried out unless it was left out."""
-    if drafted.get("dispatcher", drafted.reform.path)["state"] != "in_force":
+    if drafted.get("dispatcher", f"{drafted.reform.path}/file")["public"]["state"] != "in_force":
         drafted.reform.consult(drafted.today)
         drafted.reform.approve()
         drafted.reform.elect("committee", drafted.today, NEW[:1])
