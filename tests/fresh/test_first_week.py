@@ -171,6 +171,9 @@ def test_the_first_week(week: Week) -> None:
     assert closed.status_code == 200, closed.text
     assert week.sign_in("worker.old").json()["code"] == "wrong_credentials"
     successor = week.person(week.sign_in("worker.new"))
+    # The grid had no worker a moment ago, so the centre may still hold its checks.
+    [waiting] = eventually(lambda: successor.get("/desks/checks").json()["items"], bool)
+    assert waiting["case_id"] == case_id
     proof = successor.photo()
     checked = successor.post(f"/cases/{case_id}/checks", {"evidence": [proof]})
     assert checked.status_code == 200, checked.text
