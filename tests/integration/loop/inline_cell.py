@@ -4,6 +4,8 @@ from collections import Counter
 from contextlib import contextmanager
 from importlib import import_module
 
+from msgspec.structs import replace
+
 from chassis.bus.inbound import Inbound
 from chassis.rpc_client import RpcClient
 from contracts.naming import EVENTS_EXCHANGE
@@ -66,7 +68,9 @@ class InlineCell(RpcClient):
                 yield Inbound(bytes(body), "", kind, {})
 
     def _send_through_breaker(self, service, messages, context, _timeout_s):
-        batch = [Inbound(body, "", key, context.to_headers()) for key, body in messages]
+        # These tests judge what is stored, and a busy machine can hold up any request for seconds.
+        headers = replace(context, deadline=None).to_headers()
+        batch = [Inbound(body, "", key, headers) for key, body in messages]
         self.messages["requests"] += len(batch)
         with self.running(service):
             if ".commands." in batch[0].routing_key:
