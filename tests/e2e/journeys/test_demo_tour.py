@@ -30,10 +30,10 @@ def follow(page: Page, step: str) -> None:
     guide(page).locator("[aria-current=step]", has_text=step).wait_for()
     target = page.locator("[data-tour-target]")
     expect(target).to_be_enabled(timeout=WAIT_MS)
-    control = target.element_handle()
-    page.wait_for_function(IS_UNCOVERED, arg=control)
+    # The page may draw the control anew while it loads, so each look finds it again.
+    eventually(lambda: (step, target.inner_text(), target.evaluate(IS_UNCOVERED)), lambda seen: seen[-1])
     instruction = guide(page).get_by_text("请点").inner_text()
-    control.click()
+    target.click()
     expect(guide(page).get_by_text(instruction)).to_have_count(0, timeout=WAIT_MS)
 
 
