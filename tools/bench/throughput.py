@@ -27,12 +27,15 @@ def run(options: Options) -> Iterator[Row]:
     ):
         refuse_production(cell, "benchmarks, which fill it with invented cases")
         runner = against.Runner(cell)
-        runner.run(against.WARM_UP, _IN_FLIGHT)
+        warm_up = runner.run(against.WARM_UP, _IN_FLIGHT)
         found = runner.run(loops, _IN_FLIGHT)
     print_by_process(options.display, "CPU of a case", {"ms": found.cpu_ms_per_loop})
+    for error in warm_up.first_errors:
+        options.display.error(f"While warming up: {error}")
     for error in found.first_errors:
         options.display.error(error)
-    yield _build_row([found], fails=found.loops != loops)
+    # After an error the warm-up leaves a case open, which may end in the measured turn.
+    yield _build_row([found], fails=found.errors > 0 or found.loops < loops)
 
 
 def _compare(options: Options, revision: str) -> Iterator[Row]:
